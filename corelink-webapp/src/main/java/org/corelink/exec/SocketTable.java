@@ -14,8 +14,8 @@ public final class SocketTable {
     public static final int LISTENING = 0x0A;
 
     /** Slot, local and remote address, state, queues, timers, retransmits, uid, time-out, inode. */
-    private static final Pattern ROW =
-            Pattern.compile("\\s*+\\d++: ([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4}) [0-9A-F]++:[0-9A-F]{4} ([0-9A-F]{2})"
+    private static final Pattern ROW = Pattern.compile(
+            "\\s*+\\d++: ([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4}) [0-9A-F]++:([0-9A-F]{4}) ([0-9A-F]{2})"
                     + " \\S++ \\S++ \\S++\\s++(\\d++)\\s++\\d++ (\\d++).*");
 
     private static final int HEXADECIMAL = 16;
@@ -27,11 +27,12 @@ public final class SocketTable {
      *
      * @param address local address; all zeros for every address of the host
      * @param port local port
+     * @param remotePort port of the other end; 0 without a connection
      * @param state the kernel's number of the connection's state
      * @param uid user that opened it
      * @param inode the socket's number, as links in {@code /proc/<pid>/fd} name it; 0 = without a process
      */
-    public record Row(InetAddress address, int port, int state, long uid, long inode) {}
+    public record Row(InetAddress address, int port, int remotePort, int state, long uid, long inode) {}
 
     /** The sockets in {@code text}; lines of another form are ignored. */
     public static List<Row> parse(String text) {
@@ -42,8 +43,9 @@ public final class SocketTable {
                         address(row),
                         Integer.parseInt(row.group(2), HEXADECIMAL),
                         Integer.parseInt(row.group(3), HEXADECIMAL),
-                        Long.parseLong(row.group(4)),
-                        Long.parseLong(row.group(5))))
+                        Integer.parseInt(row.group(4), HEXADECIMAL),
+                        Long.parseLong(row.group(5)),
+                        Long.parseLong(row.group(6))))
                 .toList();
     }
 

@@ -16,8 +16,8 @@ class SocketTableTest {
             """;
         assertThat(SocketTable.parse(text))
                 .containsExactly(
-                        new SocketTable.Row(InetAddress.ofLiteral("127.0.0.1"), 443, 10, 33, 4242),
-                        new SocketTable.Row(InetAddress.ofLiteral("::1"), 47_100, 7, 0, 99));
+                        new SocketTable.Row(InetAddress.ofLiteral("127.0.0.1"), 443, 0, 10, 33, 4242),
+                        new SocketTable.Row(InetAddress.ofLiteral("::1"), 47_100, 0, 7, 0, 99));
     }
 
     @Test
