@@ -61,6 +61,11 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
                 && before.node.state().gpuProblem() == null
                 && Objects.equals(reservation(), before.reservation())
                 && problem().equals(before.problem())
+                && (node.state()
+                                .host()
+                                .sections()
+                                .equals(before.node.state().host().sections())
+                        || programs().equals(before.programs()))
                 && Objects.equals(minutes(runningSeconds()), minutes(before.runningSeconds()));
     }
 
@@ -125,7 +130,7 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
     /** The names of the programs that compute on the GPU. */
     List<String> programs() {
         return computing()
-                .map(process -> process.owner().program())
+                .map(node.state()::title)
                 .filter(Objects::nonNull)
                 .distinct()
                 .sorted()

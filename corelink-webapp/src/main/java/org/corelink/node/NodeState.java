@@ -12,6 +12,7 @@ import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.system.SystemReading;
 import org.corelink.node.usage.FailedProcess;
 import org.corelink.node.usage.HoursReading;
+import org.corelink.node.usage.ServedModel;
 import org.corelink.node.usage.UserUsage;
 import org.jspecify.annotations.Nullable;
 
@@ -173,6 +174,11 @@ public record NodeState(
             case TRAFFIC -> corelinkKbps;
             default -> host.system().value(metric);
         };
+    }
+
+    /** The name under which pages show a process of this node: what it works on, or else its program; null if unknown. */
+    public @Nullable String title(GpuProcess process) {
+        return ServedModel.title(this, process.pid()).orElse(process.owner().program());
     }
 
     /** For how long a process of this node has been running; null if that is unknown. */

@@ -64,7 +64,10 @@ record Features(List<Feature> all) {
                                 new Differences(config.data(), console.get(ReadingRecorder.class)::recent)),
                         console.add(Sites.class, Sites.start(config.data(), console::view)),
                         new Ending(console),
-                        new Models(console),
+                        console.add(
+                                Models.class,
+                                new Models(
+                                        console, console.get(UsageReports.class).prices()::current)),
                         console.add(People.class, new People(console)),
                         new Displays(console),
                         new Events(console, config.data()),

@@ -19,6 +19,7 @@ final class SimulatedModels {
     private static final int FIRST_PID = 71_000;
     private static final int BUSY_PERCENT = 60;
     private static final int TOKENS_PER_REQUEST = 71;
+    private static final int WATT_HOURS = 1_400;
     private static final int SPLIT_PERCENT = 55;
     private static final int QUIET_DAYS = 3;
     private static final int UPTIME_MINUTES_BEFORE = 600;
@@ -59,26 +60,30 @@ final class SimulatedModels {
                             "qwen3-32b",
                             new Access(Reach.NETWORK, 8_000, false, true),
                             null,
-                            new Use(false, requests, 0, TOKENS_PER_REQUEST * requests, 0));
+                            new Use(false, requests, 0, TOKENS_PER_REQUEST * requests, 0, WATT_HOURS));
                 case SPLIT ->
                     model(
                             "llama3.3:70b",
                             new Access(Reach.NETWORK, 11_434, false, false),
                             SPLIT_PERCENT,
-                            new Use(false, null, null, null, 25 + (int) TimeUnit.SECONDS.toMinutes(seconds)));
+                            new Use(false, null, null, null, 25 + (int) TimeUnit.SECONDS.toMinutes(seconds), null));
                 case FORGOTTEN ->
-                    model("gemma-12b", new Access(Reach.NODE, 8_080, false, false), null, new Use(false, 0, 0, 0, (int)
-                            TimeUnit.DAYS.toMinutes(QUIET_DAYS)));
+                    model(
+                            "gemma-12b",
+                            new Access(Reach.NODE, 8_080, false, false),
+                            null,
+                            new Use(false, 0, 0, 0, (int) TimeUnit.DAYS.toMinutes(QUIET_DAYS), null));
             };
         }
 
         private ServedModel model(String name, Access access, @Nullable Integer cpuPercent, Use use) {
             List<Integer> all = gpus == 1 ? List.of(0) : List.of(0, 1);
+            List<Long> workers = all.stream().map(gpu -> (long) FIRST_PID + gpu).toList();
             return new ServedModel(
                     name,
                     engine,
                     access,
-                    new Placement(all, gpus * memoryMiB(), cpuPercent, FIRST_PID - 1L, FIRST_PID),
+                    new Placement(all, gpus * memoryMiB(), cpuPercent, FIRST_PID - 1L, workers),
                     use);
         }
     }

@@ -52,7 +52,7 @@ public record ProcessLine(
                 Optional.ofNullable(state.runningSeconds(process))
                         .map(Quantity::age)
                         .orElse(Cell.UNKNOWN.text()),
-                or(process.owner().program()),
+                or(state.title(process)),
                 or(process.owner().command()),
                 or(process.owner().container()),
                 process.owner().running(),

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.shared.JsonObject;
 
-/** The output of {@code --models}: a line for each served model, with its problem and remark below. */
+/** The output of {@code --models}: a line for each served model, with its problem, cost and remark below. */
 public final class ModelList {
     private static final String PATH = "/api/v1/models";
     private static final int GAP = 2;
@@ -42,6 +42,7 @@ public final class ModelList {
             JsonObject model = models.get(i);
             lines.add(line(cells.get(i), widths));
             model.text("problem").ifPresent(problem -> lines.add("  ! " + problem));
+            model.text("cost").ifPresent(cost -> lines.add("    " + cost));
             model.text("remark").ifPresent(remark -> lines.add("    " + remark));
         }
         return lines;

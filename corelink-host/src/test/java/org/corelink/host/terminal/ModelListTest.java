@@ -15,7 +15,7 @@ class ModelListTest {
     void eachModelHasALineAndItsProblemBelow() {
         assertThat(lines("""
             {"name":"qwen3-32b","engine":"vLLM","host":"ws3","gpus":[0,1],"use":"3 requests","reach":"network",
-             "address":"http://ws3:8000/v1"},
+             "address":"http://ws3:8000/v1","cost":"0.42 EUR per million tokens"},
             {"name":"llama3.3:70b","engine":"Ollama","host":"ws7","gpus":[2],"use":"in use",
              "problem":"38 % of it runs on the CPU.","remark":"No key."},
             {"engine":"llama.cpp","host":"ws1","gpus":[0],"use":"n/a","reach":"node",
@@ -23,6 +23,7 @@ class ModelListTest {
             """))
                 .containsExactly(
                         "qwen3-32b     ws3 GPU 0, 1  vLLM       3 requests  http://ws3:8000/v1",
+                        "    0.42 EUR per million tokens",
                         "llama3.3:70b  ws7 GPU 2     Ollama     in use      n/a",
                         "  ! 38 % of it runs on the CPU.",
                         "    No key.",

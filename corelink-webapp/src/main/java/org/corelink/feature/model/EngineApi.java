@@ -2,8 +2,10 @@ package org.corelink.feature.model;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Function;
+import org.corelink.feature.model.ServerReport.Counts;
 import org.corelink.feature.model.ServerReport.Loaded;
+import org.corelink.feature.model.ServerReport.Memory;
 import org.corelink.shared.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -12,10 +14,13 @@ import org.jspecify.annotations.Nullable;
  * {@code /health} and {@code /health_generate} of SGLang compute a token, {@code /slots} of llama.cpp contains prompts.
  */
 final class EngineApi {
+    private static final int OK = 200;
+    private static final int REDIRECTED = 307;
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
-    private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
     private static final double PERCENT = 100;
+    private static final double BYTES_PER_MIB = 1 << 20;
 
     private EngineApi() {}
 
@@ -31,150 +36,206 @@ final class EngineApi {
         boolean isLocked() {
             return status == UNAUTHORIZED || status == FORBIDDEN;
         }
-    }
 
-    /** Reads an answer, or throws an {@link IllegalArgumentException} for an unexpected form. */
-    @FunctionalInterface
-    private interface Reader {
-        List<Loaded> read(String body);
+        /** Whether the server will give the same answer to the next request for this path. */
+        boolean isRefusal() {
+            return isLocked() || status == NOT_FOUND || status == REDIRECTED;
+        }
     }
 
     /**
      * Asks a server for its models.
      *
      * @param command of the server
+     * @return empty if the server does not answer, or in an unknown form
      */
-    static ServerReport ask(EngineCommand command, Requests server) throws InterruptedException {
-        return switch (command.engine()) {
-            case VLLM -> {
-                // Its metrics need no key, so they do not show whether the models need one.
-                ServerReport metrics = report(server.get("/metrics"), body -> vllm(body, command.model()));
-                yield new ServerReport(metrics.models(), Boolean.TRUE.equals(metrics.needsKey()) ? true : null);
-            }
-            case OLLAMA -> report(server.get("/api/ps"), EngineApi::ollama);
-            case LLAMA_CPP -> {
-                String metrics = countsRequests(command) ? body(server.get("/metrics")) : "";
-                yield report(server.get("/props"), body -> llamaCpp(body, metrics, command.model()));
-            }
-            case SGLANG -> {
-                String metrics = command.has("--enable-metrics") ? body(server.get("/metrics")) : "";
-                yield report(server.get("/model_info"), body -> sglang(body, metrics));
-            }
-            case LM_STUDIO -> report(server.get("/api/v1/models"), EngineApi::lmStudio);
-            case OTHER -> ServerReport.UNKNOWN;
-        };
-    }
-
-    /** Before August 2026, each request for metrics has kept the model of llama.cpp awake. */
-    private static boolean countsRequests(EngineCommand command) {
-        return command.has("--metrics") && !command.has("--sleep-idle-seconds");
-    }
-
-    private static String body(Optional<Answer> answer) {
-        return answer.filter(each -> each.status() == OK).map(Answer::body).orElse("");
-    }
-
-    private static ServerReport report(Optional<Answer> answer, Reader reader) {
-        if (answer.isEmpty()) {
-            return ServerReport.UNKNOWN;
-        }
-        if (answer.get().isLocked()) {
-            return ServerReport.LOCKED;
-        }
+    static Optional<ServerReport> ask(EngineCommand command, Requests server) throws InterruptedException {
         try {
-            return answer.get().status() == OK
-                    ? new ServerReport(reader.read(answer.get().body()), false)
-                    : ServerReport.UNKNOWN;
+            return switch (command.engine()) {
+                case VLLM -> vllm(command, server);
+                case OLLAMA -> report(server.get("/api/ps"), EngineApi::ollama, command);
+                case LLAMA_CPP -> llamaCpp(command, server);
+                case SGLANG -> sglang(command, server);
+                case LM_STUDIO -> report(server.get("/api/v1/models"), EngineApi::lmStudio, command);
+                case OTHER -> Optional.empty();
+            };
         } catch (IllegalArgumentException e) {
             // Another version of the server has changed its answer.
-            return ServerReport.UNKNOWN;
+            return Optional.empty();
         }
     }
 
-    private static List<Loaded> vllm(String body, String model) {
-        MetricLines metrics = MetricLines.parse(body, "vllm:");
-        String name = metrics.values("model_name").stream().findFirst().orElse(model);
-        return List.of(new Loaded(
-                name,
+    /** Whether a router of llama.cpp requires a key; null if it does not answer. */
+    static @Nullable Boolean routerNeedsKey(Requests router) throws InterruptedException {
+        Optional<Answer> answer = router.get("/props");
+        return (isLocked(answer) || body(answer).isPresent()) ? (Boolean) isLocked(answer) : null;
+    }
+
+    /** The models in an answer, or that of the command line if the server requires a key. */
+    private static Optional<ServerReport> report(
+            Optional<Answer> answer, Function<String, List<Loaded>> reader, EngineCommand command) {
+        return isLocked(answer)
+                ? Optional.of(new ServerReport(List.of(Loaded.named(command.model())), true))
+                : body(answer).map(body -> new ServerReport(reader.apply(body), false));
+    }
+
+    private static boolean isLocked(Optional<Answer> answer) {
+        return answer.filter(Answer::isLocked).isPresent();
+    }
+
+    private static Optional<String> body(Optional<Answer> answer) {
+        return answer.filter(each -> each.status() == OK).map(Answer::body);
+    }
+
+    /** The answer for a path, or for its former name if the server has this status for the first. */
+    private static Optional<Answer> get(Requests server, String path, int status, String former)
+            throws InterruptedException {
+        Optional<Answer> answer = server.get(path);
+        return answer.filter(each -> each.status() == status).isPresent() ? server.get(former) : answer;
+    }
+
+    /** Its metrics need no key, so they do not show whether the models need one. */
+    private static Optional<ServerReport> vllm(EngineCommand command, Requests server) throws InterruptedException {
+        Optional<Answer> answer = get(server, "/metrics", REDIRECTED, "/metrics/");
+        return report(answer, body -> List.of(vllm(MetricLines.parse(body, "vllm:"), command)), command)
+                .map(report -> isLocked(answer) ? report : new ServerReport(report.models(), null));
+    }
+
+    private static Loaded vllm(MetricLines metrics, EngineCommand command) {
+        return new Loaded(
+                metrics.values("model_name").stream().findFirst().orElseGet(command::model),
                 false,
-                number(metrics.sum("vllm:num_requests_running")),
-                number(metrics.sum("vllm:num_requests_waiting")),
-                metrics.sum("vllm:generation_tokens_total"),
-                null,
-                null,
-                null));
+                new Counts(
+                        number(metrics.sum("vllm:num_requests_running")),
+                        number(metrics.sum("vllm:num_requests_waiting")),
+                        metrics.sum("vllm:generation_tokens_total"),
+                        null,
+                        null,
+                        trace(metrics.sum("vllm:prompt_tokens_total"))),
+                Memory.UNKNOWN);
     }
 
     private static List<Loaded> ollama(String body) {
         return JsonObject.read(body).list("models", JsonObject.class).stream()
-                .map(model -> {
-                    Optional<Long> size = model.number("size").filter(bytes -> bytes > 0);
-                    Optional<Long> onGpus = model.number("size_vram").filter(bytes -> bytes >= 0);
-                    return new Loaded(
-                            model.requiredText("name"),
-                            false,
-                            null,
-                            null,
-                            null,
-                            null,
-                            size.isEmpty() || onGpus.isEmpty() ? null : number(cpuPercent(size.get(), onGpus.get())),
-                            // The time at which Ollama unloads the model is that of the last request and a constant.
-                            model.text("expires_at").orElse(null));
-                })
+                .map(model -> new Loaded(
+                        model.requiredText("name"),
+                        false,
+                        // The time at which Ollama unloads the model is that of the last request and a constant.
+                        new Counts(
+                                null,
+                                null,
+                                null,
+                                null,
+                                null,
+                                model.text("expires_at").orElse(null)),
+                        memory(model)))
                 .toList();
     }
 
-    private static double cpuPercent(long size, long onGpus) {
-        return Math.clamp(PERCENT * (size - onGpus) / size, 0, PERCENT);
+    private static Memory memory(JsonObject model) {
+        long size = model.number("size").orElse(0L);
+        long onGpus = model.number("size_vram").orElse(-1L);
+        return size <= 0 || onGpus < 0
+                ? Memory.UNKNOWN
+                : new Memory(
+                        number(onGpus / BYTES_PER_MIB),
+                        number(Math.clamp(PERCENT * (size - onGpus) / size, 0, PERCENT)));
     }
 
-    private static List<Loaded> llamaCpp(String body, String counts, String model) {
-        JsonObject properties = JsonObject.read(body);
-        if (properties.text("role").filter("router"::equals).isPresent()) {
-            // It forwards requests to servers with a model each.
-            return List.of();
+    private static Optional<ServerReport> llamaCpp(EngineCommand command, Requests server) throws InterruptedException {
+        Optional<Answer> answer = server.get("/props");
+        if (isLocked(answer)) {
+            // The list of models needs no key, and does not wake the model.
+            Optional<String> list = command.model().isEmpty() ? body(server.get("/v1/models")) : Optional.empty();
+            return Optional.of(new ServerReport(
+                    List.of(Loaded.named(list.flatMap(EngineApi::firstId).orElseGet(command::model))), true));
         }
-        MetricLines metrics = MetricLines.parse(counts, "llamacpp:");
-        String name = properties
-                .text("model_alias")
-                .or(() -> properties.text("model_path"))
-                .map(EngineCommand::shortName)
-                .filter(text -> !text.isEmpty())
-                .orElse(model);
-        return List.of(new Loaded(
-                name,
-                Boolean.TRUE.equals(properties.fields().get("is_sleeping")),
-                number(metrics.sum("llamacpp:requests_processing")),
-                number(metrics.sum("llamacpp:requests_deferred")),
-                metrics.sum("llamacpp:tokens_predicted_total"),
-                null,
-                null,
-                null));
+        Optional<JsonObject> properties = body(answer).map(JsonObject::read);
+        if (properties.isEmpty()) {
+            return Optional.empty();
+        }
+        // A router forwards requests to servers with a model each.
+        boolean isRouter =
+                properties.get().text("role").filter("router"::equals).isPresent();
+        return Optional.of(
+                new ServerReport(isRouter ? List.of() : List.of(llamaCpp(properties.get(), command, server)), false));
     }
 
-    private static List<Loaded> sglang(String body, String counts) {
-        JsonObject info = JsonObject.read(body);
-        MetricLines metrics = MetricLines.parse(counts, "sglang:");
-        return List.of(new Loaded(
-                info.text("served_model_name")
-                        .or(() -> info.text("model_path"))
-                        .map(EngineCommand::shortName)
-                        .orElse(""),
-                false,
+    private static Optional<String> firstId(String list) {
+        return JsonObject.read(list).list("data", JsonObject.class).stream()
+                .findFirst()
+                .flatMap(model -> model.text("id"))
+                .map(EngineCommand::shortName);
+    }
+
+    private static Loaded llamaCpp(JsonObject properties, EngineCommand command, Requests server)
+            throws InterruptedException {
+        boolean isAsleep = Boolean.TRUE.equals(properties.fields().get("is_sleeping"));
+        boolean hasMetrics = command.has("--metrics")
+                || Boolean.TRUE.equals(properties.fields().get("endpoint_metrics"));
+        // A request for metrics wakes the model, and keeps it awake.
+        boolean maySleep = isAsleep
+                || command.option("--sleep-idle-seconds")
+                        .filter(seconds -> !seconds.equals("-1"))
+                        .isPresent();
+        MetricLines metrics = metrics(server, hasMetrics && !maySleep, "llamacpp:");
+        return new Loaded(
+                name(properties, "model_alias").orElseGet(command::model),
+                isAsleep,
+                new Counts(
+                        number(metrics.sum("llamacpp:requests_processing")),
+                        number(metrics.sum("llamacpp:requests_deferred")),
+                        metrics.sum("llamacpp:tokens_predicted_total"),
+                        metrics.sum("llamacpp:n_decode_total"),
+                        null,
+                        trace(metrics.sum("llamacpp:n_decode_total"))),
+                Memory.UNKNOWN);
+    }
+
+    /** Its metrics need no key. */
+    private static Optional<ServerReport> sglang(EngineCommand command, Requests server) throws InterruptedException {
+        Optional<Answer> answer = get(server, "/model_info", NOT_FOUND, "/get_model_info");
+        Optional<JsonObject> info = body(answer).map(JsonObject::read);
+        if (info.isEmpty() && !isLocked(answer)) {
+            return Optional.empty();
+        }
+        MetricLines metrics = metrics(server, command.has("--enable-metrics"), "sglang:");
+        String name = command.option("--served-model-name")
+                .or(() -> info.flatMap(each -> name(each, "served_model_name")))
+                .orElseGet(command::model);
+        Counts counts = new Counts(
                 number(metrics.sum("sglang:num_running_reqs")),
                 number(metrics.sum("sglang:num_queue_reqs")),
                 metrics.sum("sglang:generation_tokens_total"),
-                number(metrics.sum("sglang:gen_throughput")),
                 null,
-                null));
+                number(metrics.sum("sglang:gen_throughput")),
+                trace(metrics.sum("sglang:prompt_tokens_total")));
+        return Optional.of(
+                new ServerReport(List.of(new Loaded(name, false, counts, Memory.UNKNOWN)), isLocked(answer)));
+    }
+
+    /** The name in this field, or else that of the file of the model. */
+    private static Optional<String> name(JsonObject answer, String field) {
+        return answer.text(field)
+                .or(() -> answer.text("model_path"))
+                .map(EngineCommand::shortName)
+                .filter(text -> !text.isEmpty());
+    }
+
+    private static MetricLines metrics(Requests server, boolean isOffered, String prefix) throws InterruptedException {
+        return MetricLines.parse(isOffered ? body(server.get("/metrics")).orElse("") : "", prefix);
     }
 
     /** The list also has models that are not loaded. */
     private static List<Loaded> lmStudio(String body) {
         return JsonObject.read(body).list("models", JsonObject.class).stream()
                 .flatMap(model -> model.list("loaded_instances", JsonObject.class).stream())
-                .flatMap(instance -> Stream.of(Loaded.named(instance.requiredText("id"))))
+                .map(instance -> Loaded.named(instance.requiredText("id")))
                 .toList();
+    }
+
+    private static @Nullable String trace(@Nullable Double counter) {
+        return counter == null ? null : counter.toString();
     }
 
     private static @Nullable Integer number(@Nullable Double value) {

@@ -29,7 +29,15 @@ record EngineCommand(Engine engine, List<String> arguments) {
     private static final String SERVE = "serve";
 
     EngineCommand {
-        arguments = List.copyOf(arguments);
+        arguments = arguments.stream().map(EngineCommand::withDashes).toList();
+    }
+
+    /** vLLM and llama.cpp read {@code --api_key} as {@code --api-key}. */
+    private static String withDashes(String argument) {
+        int end = argument.contains("=") ? argument.indexOf('=') : argument.length();
+        return argument.startsWith("--")
+                ? argument.substring(0, end).replace('_', '-') + argument.substring(end)
+                : argument;
     }
 
     /** The server that this command line has started; empty if it is another program. */
@@ -48,6 +56,8 @@ record EngineCommand(Engine engine, List<String> arguments) {
                             case "sglang.launch_server" -> Engine.SGLANG;
                             case "ollama" -> serves ? Engine.OLLAMA : null;
                             case "llama-server" -> Engine.LLAMA_CPP;
+                            case "llama" ->
+                                program.size() > 1 && program.get(1).matches("server?") ? Engine.LLAMA_CPP : null;
                             case "llmster", "lm-studio", "LM Studio", "LM-Studio" -> Engine.LM_STUDIO;
                             default -> arguments.getFirst().contains("/.lmstudio/") ? Engine.LM_STUDIO : null;
                         })
@@ -99,6 +109,19 @@ record EngineCommand(Engine engine, List<String> arguments) {
                 .filter(port -> port.matches("[0-9]{1,5}"))
                 .map(port -> List.of(Integer.valueOf(port)))
                 .orElse(USUAL_PORTS.getOrDefault(engine, List.of()));
+    }
+
+    /**
+     * Whether the only port of the server is that of its API. The environment can name it for llama.cpp and Ollama. The other engines have
+     * ports for their own processes, and PyTorch reads a request to such a port as the size of a huge message.
+     */
+    boolean hasOnlyApiPort() {
+        return (engine == Engine.LLAMA_CPP || engine == Engine.OLLAMA) && !has("--port");
+    }
+
+    /** Whether processor time shows requests. The workers of vLLM and SGLang can use a whole processor while they wait. */
+    boolean restsWhenIdle() {
+        return engine != Engine.VLLM && engine != Engine.SGLANG;
     }
 
     boolean isTls() {

@@ -40,6 +40,7 @@ final class ModelJson {
                 .text(
                         "reach",
                         model.access().reach() == Reach.UNKNOWN
+                                        || model.access().reach() == Reach.WORKERS
                                 ? null
                                 : EnumWords.of(model.access().reach()))
                 .flag("needsKey", model.access().needsKey())
@@ -52,6 +53,14 @@ final class ModelJson {
                 .number("idleSeconds", times(model.use().quietMinutes(), SECONDS_PER_MINUTE))
                 .number("memoryUsedBytes", times(model.placement().memoryMiB(), BYTES_PER_MIB))
                 .number("cpuPercent", model.placement().cpuPercent())
+                .number("wattHoursPerMillionTokens", model.use().wattHours())
+                .number("costPerMillionTokens", line.costPerMillionTokens())
+                .text(
+                        "currency",
+                        line.cost().isEmpty() || line.price() == null
+                                ? null
+                                : line.price().currency())
+                .text("cost", line.cost())
                 .text("problem", line.problem())
                 .text("remark", line.remark());
     }

@@ -1,15 +1,20 @@
 package org.corelink.feature.model;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
+import org.corelink.history.readings.EnergyPrice;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.usage.ServedModel;
+import org.corelink.node.usage.ServedModel.Access;
 import org.corelink.node.usage.ServedModel.Reach;
 import org.corelink.node.usage.ServedModel.Use;
 import org.corelink.search.ModelRoom;
@@ -20,25 +25,37 @@ import org.jspecify.annotations.Nullable;
  *
  * @param user of the server; null if unknown
  * @param problem why it is slow; empty if nothing is wrong
- * @param remark about its server; empty for none
+ * @param price of energy; null if nobody has entered it
  */
 public record ModelLine(
-        ServedModel model, NodeView node, @Nullable String user, String problem, String remark) {
+        ServedModel model,
+        NodeView node,
+        @Nullable String user,
+        String problem,
+        @Nullable EnergyPrice price) {
     private static final int PERCENT = 100;
+    private static final int HOUR = 60;
+    private static final int DAY = 24 * HOUR;
+    private static final double WATT_HOURS_PER_KWH = 1_000;
+    private static final double DECIMALS = 1e6;
+    private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9._-]++");
+
+    /** A smaller amount gets a third decimal. */
+    private static final double SMALL_COST = 0.1;
 
     /** From this time without a request on, the memory that the server holds is worth a remark. */
-    private static final int LONG_MINUTES = 60;
+    private static final int LONG_MINUTES = HOUR;
 
     /** The models of all nodes that are alive, by name. */
-    static List<ModelLine> of(ClusterView view) {
+    static List<ModelLine> of(ClusterView view, Optional<EnergyPrice> price) {
         return view.nodes().stream()
                 .filter(NodeView::isAlive)
-                .flatMap(node -> ServedModel.of(node.state()).stream().map(model -> of(model, node, view)))
+                .flatMap(node -> ServedModel.of(node.state()).stream().map(model -> of(model, node, view, price)))
                 .sorted((first, second) -> first.name().compareToIgnoreCase(second.name()))
                 .toList();
     }
 
-    private static ModelLine of(ServedModel model, NodeView node, ClusterView view) {
+    private static ModelLine of(ServedModel model, NodeView node, ClusterView view, Optional<EnergyPrice> price) {
         Integer cpu = model.placement().cpuPercent();
         return new ModelLine(
                 model,
@@ -48,7 +65,7 @@ public record ModelLine(
                         ? ""
                         : cpu + " % of it runs on the CPU, because " + gpus(model) + " had too little memory."
                                 + otherPlace(model, cpu, node, view),
-                model.access().isOpen() ? "The server answers the whole network without a key." : "");
+                price.orElse(null));
     }
 
     /** Another node that has room for all of the model. */
@@ -88,7 +105,42 @@ public record ModelLine(
 
     /** The address for programs; empty if it is unknown. */
     public String address() {
-        return model.access().address(node.name());
+        Access access = model.access();
+        String host = isLocal() ? "localhost" : HOST_NAME.matcher(node.name()).matches() ? node.name() : node.address();
+        return access.port() == 0 || access.reach() == Reach.UNKNOWN || host.isEmpty()
+                ? ""
+                : (access.isTls() ? "https://" : "http://") + host + ":" + access.port() + "/v1";
+    }
+
+    /** A remark about its server; empty for none. */
+    public String remark() {
+        return switch (model.access().reach()) {
+            case NETWORK ->
+                Boolean.FALSE.equals(model.access().needsKey())
+                        ? "The server answers the whole network without a key."
+                        : "";
+            case WORKERS -> "These are workers of Ray. Their server was not found on this node.";
+            case NODE, UNKNOWN -> "";
+        };
+    }
+
+    /** What the energy for a million tokens has cost in the last 24 hours, in the currency of the price; null if unknown. */
+    @Nullable
+    Double costPerMillionTokens() {
+        Integer energy = model.use().wattHours();
+        if (energy == null || price == null) {
+            return null;
+        }
+        return Math.round(energy / WATT_HOURS_PER_KWH * price.perKilowattHour() * DECIMALS) / DECIMALS;
+    }
+
+    /** {@code "0.42 EUR per million tokens"}; empty if unknown. */
+    public String cost() {
+        Double cost = costPerMillionTokens();
+        return cost == null || price == null
+                ? ""
+                : String.format(Locale.ROOT, cost < SMALL_COST ? "%.3f %s" : "%,.2f %s", cost, price.currency())
+                        + " per million tokens";
     }
 
     /** Whether only programs on its node reach the server. */
@@ -114,9 +166,15 @@ public record ModelLine(
         if (minutes == null) {
             return Cell.UNKNOWN.text();
         }
-        return minutes == 0
-                ? "in use"
-                : "no request for " + model.quietInWords() + (minutes < LONG_MINUTES ? "" : held());
+        return minutes == 0 ? "in use" : "no request for " + inWords(minutes) + (minutes < LONG_MINUTES ? "" : held());
+    }
+
+    /** {@code "25 minutes"}, {@code "3 hours"}, {@code "3 days"}. */
+    private static @Nullable String inWords(int minutes) {
+        if (minutes < 2 * HOUR) {
+            return counted(minutes, "minute");
+        }
+        return minutes < 2 * DAY ? counted(minutes / HOUR, "hour") : counted(minutes / DAY, "day");
     }
 
     private String held() {

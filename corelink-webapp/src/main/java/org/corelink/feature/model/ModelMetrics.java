@@ -5,7 +5,9 @@ import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapsho
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import org.corelink.node.usage.ServedModel;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +17,8 @@ final class ModelMetrics {
     private static final long BYTES_PER_MIB = 1 << 20;
     private static final long SECONDS_PER_MINUTE = 60;
     private static final double PERCENT = 100;
+    private static final double JOULES_PER_WATT_HOUR = 3_600;
+    private static final double MILLION = 1e6;
 
     private ModelMetrics() {}
 
@@ -23,9 +27,11 @@ final class ModelMetrics {
         GaugeSnapshot of(List<ModelLine> models) {
             GaugeSnapshot.Builder gauge =
                     GaugeSnapshot.builder().name("corelink_model_" + name).help(help);
+            // Long names can be equal after they were shortened.
+            Set<Labels> written = new HashSet<>();
             for (ModelLine line : models) {
                 Number number = value.apply(line.model());
-                if (number != null) {
+                if (number != null && written.add(labels(line))) {
                     gauge.dataPoint(GaugeDataPointSnapshot.builder()
                             .labels(labels(line))
                             .value(number.doubleValue())
@@ -57,6 +63,10 @@ final class ModelMetrics {
                     "memory_used_bytes",
                     "Memory of the GPUs that the server holds",
                     model -> times(model.placement().memoryMiB(), BYTES_PER_MIB)),
+            new Metric(
+                    "token_energy_joules",
+                    "Energy of the GPUs for a token in the last 24 hours",
+                    model -> times(model.use().wattHours(), JOULES_PER_WATT_HOUR / MILLION)),
             new Metric(
                     "cpu_ratio",
                     "Part of the model that runs on the CPU",

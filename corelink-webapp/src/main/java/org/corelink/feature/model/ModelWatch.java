@@ -1,5 +1,6 @@
 package org.corelink.feature.model;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.corelink.exec.RunningProcess;
 import org.corelink.feature.model.EngineApi.Answer;
 import org.corelink.feature.model.ServerReport.Loaded;
@@ -19,6 +21,7 @@ import org.corelink.gpu.GpuProcess;
 import org.corelink.node.usage.ServedModel;
 import org.corelink.node.usage.ServedModel.Access;
 import org.corelink.node.usage.ServedModel.Placement;
+import org.corelink.node.usage.ServedModel.Use;
 import org.jspecify.annotations.Nullable;
 
 /** Combines the processes on the GPUs of this node with what their servers report. For one thread. */
@@ -32,7 +35,7 @@ final class ModelWatch {
     private final Host host;
     private final Map<Long, Found> known = new HashMap<>();
     private final Map<Long, Long> cpuTicks = new HashMap<>();
-    private final RequestLog requests = new RequestLog();
+    private final Map<RunningProcess, ServerLog> logs = new HashMap<>();
 
     /** The processes of this node, and their answers. */
     interface Host {
@@ -43,7 +46,7 @@ final class ModelWatch {
         long cpuTicks(long pid);
 
         /** The answer of a server; empty if it does not answer. */
-        Optional<Answer> get(ModelServer server, String path) throws InterruptedException;
+        Optional<Answer> get(InetSocketAddress socket, String path) throws InterruptedException;
     }
 
     /** The result of a search. */
@@ -59,6 +62,9 @@ final class ModelWatch {
         private final Set<Integer> gpus = new TreeSet<>();
         private final List<GpuProcess> processes = new ArrayList<>();
 
+        /** Its part of the power of the GPUs; NaN if unknown. */
+        private double watts;
+
         Group(ModelServer server) {
             this.server = server;
         }
@@ -66,6 +72,17 @@ final class ModelWatch {
         void add(Gpu gpu, GpuProcess process) {
             gpus.add(gpu.index());
             processes.add(process);
+            Integer power = gpu.reading().powerWatts();
+            watts += power == null
+                    ? Double.NaN
+                    : power
+                            * weight(process)
+                            / computing(gpu).mapToDouble(Group::weight).sum();
+        }
+
+        /** Programs on the same GPU share its power by their memory. */
+        private static double weight(GpuProcess process) {
+            return Math.max(1, Objects.requireNonNullElse(process.memoryMiB(), 1));
         }
 
         @Nullable
@@ -91,13 +108,16 @@ final class ModelWatch {
     List<ServedModel> look(List<Gpu> gpus, Set<Integer> busy, long nanos) throws InterruptedException {
         List<ServedModel> models = new ArrayList<>();
         for (Group group : groups(gpus, nanos)) {
-            boolean isWorking = hasWorked(group) || group.gpus.stream().anyMatch(busy::contains);
-            ServerReport report = EngineApi.ask(group.server.command(), path -> host.get(group.server, path));
-            for (Loaded model : models(group.server, report)) {
-                models.add(served(group, report, model, isWorking, nanos));
+            boolean isWorking = (hasWorked(group) && group.server.command().restsWhenIdle())
+                    || group.gpus.stream().anyMatch(busy::contains);
+            ServerLog log = logs.computeIfAbsent(group.server.process(), _ -> new ServerLog(host));
+            ServerReport report = log.ask(group.server, nanos);
+            for (Loaded model : report.models()) {
+                Use use = log.of(model, nanos)
+                        .after(model, isWorking, Double.isNaN(group.watts) ? null : (Double) group.watts, nanos);
+                models.add(served(group, report, model, use));
             }
         }
-        requests.forgetOthers();
         models.sort(Comparator.comparing(
                         (ServedModel model) -> model.placement().gpus().getFirst())
                 .thenComparing(ServedModel::name));
@@ -108,18 +128,24 @@ final class ModelWatch {
         Map<RunningProcess, Group> groups = new LinkedHashMap<>();
         Set<Long> present = new TreeSet<>();
         for (Gpu gpu : gpus) {
-            for (GpuProcess process : Objects.requireNonNullElse(gpu.reading().processes(), List.<GpuProcess>of())) {
+            for (GpuProcess process : computing(gpu).toList()) {
                 present.add(process.pid());
-                if (process.type() != GpuProcess.Type.GRAPHICS) {
-                    server(process.pid(), nanos)
-                            .ifPresent(server -> groups.computeIfAbsent(server.process(), _ -> new Group(server))
-                                    .add(gpu, process));
-                }
+                server(process.pid(), nanos)
+                        .ifPresent(server -> groups.computeIfAbsent(server.process(), _ -> new Group(server))
+                                .add(gpu, process));
             }
         }
         known.keySet().retainAll(present);
         cpuTicks.keySet().retainAll(present);
+        // A driver that does not answer for a moment lists no processes.
+        logs.keySet().removeIf(server -> !server.isThere());
         return List.copyOf(groups.values());
+    }
+
+    private static Stream<GpuProcess> computing(Gpu gpu) {
+        return Stream.ofNullable(gpu.reading().processes())
+                .flatMap(List::stream)
+                .filter(process -> process.type() != GpuProcess.Type.GRAPHICS);
     }
 
     private Optional<ModelServer> server(long pid, long nanos) throws InterruptedException {
@@ -145,30 +171,21 @@ final class ModelWatch {
         return hasWorked;
     }
 
-    /** What the server has loaded, or the model of its command line if it does not report that. */
-    private static List<Loaded> models(ModelServer server, ServerReport report) {
-        return report.equals(ServerReport.UNKNOWN) || report.equals(ServerReport.LOCKED)
-                ? List.of(Loaded.named(server.command().model()))
-                : report.models();
-    }
-
-    private ServedModel served(Group group, ServerReport report, Loaded model, boolean isWorking, long nanos) {
+    private static ServedModel served(Group group, ServerReport report, Loaded model, Use use) {
         ModelServer server = group.server;
         Access access = server.access();
         return new ServedModel(
                 model.name(),
                 server.command().engine(),
-                new Access(
-                        access.reach(),
-                        access.port(),
-                        access.isTls(),
-                        access.needsKey() == null ? report.needsKey() : access.needsKey()),
+                new Access(access.reach(), access.port(), access.isTls(), report.needsKey()),
                 new Placement(
                         List.copyOf(group.gpus),
-                        group.memoryMiB(),
-                        model.cpuPercent(),
+                        report.models().size() == 1
+                                ? group.memoryMiB()
+                                : model.memory().gpuMiB(),
+                        model.memory().cpuPercent(),
                         server.process().pid(),
-                        group.processes.getFirst().pid()),
-                requests.after(server.process(), model, isWorking, nanos));
+                        group.processes.stream().map(GpuProcess::pid).distinct().toList()),
+                use);
     }
 }

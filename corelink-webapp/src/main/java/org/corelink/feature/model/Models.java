@@ -1,11 +1,14 @@
 package org.corelink.feature.model;
 
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.corelink.api.ApiResponse;
 import org.corelink.api.MetricsText;
@@ -21,6 +24,7 @@ import org.corelink.feature.Feature;
 import org.corelink.feature.model.EngineApi.Answer;
 import org.corelink.gpu.FreeGpu;
 import org.corelink.gpu.Gpu;
+import org.corelink.history.readings.EnergyPrice;
 import org.corelink.node.HostReading;
 import org.corelink.node.usage.ServedModel;
 import org.corelink.search.ModelRoom;
@@ -32,21 +36,8 @@ import org.corelink.shared.RepeatingThread;
 public final class Models implements Feature {
     private static final Duration PAUSE = Duration.ofSeconds(10);
 
-    /** The list of models, their metrics, and the nodes with room for a model. */
-    static final List<Route> ROUTES = List.of(
-            Route.ofView("/api/v1/models", snapshot -> ModelJson.of(ModelLine.of(snapshot.view()))),
-            Route.json(
-                    "/api/v1/models/room",
-                    call -> call.answer(ModelJson.rooms(
-                            ModelRoom.of(call.snapshot().view(), call.number("mib", 0, Integer.MAX_VALUE, 0)))),
-                    "mib"),
-            Route.of(
-                    "/api/v1/models/metrics",
-                    Stream.of(MetricsText.values()).map(MetricsText::mediaType).toList(),
-                    Models::metrics));
-
     private final Console console;
-    private final ServerClient client = new ServerClient();
+    private final Supplier<Optional<EnergyPrice>> price;
     private final ModelWatch watch = new ModelWatch(new OwnHost());
     private final RepeatingThread thread = new RepeatingThread("models");
 
@@ -55,20 +46,50 @@ public final class Models implements Feature {
 
     private volatile List<ServedModel> own = List.of();
 
-    /** Starts to look for servers. */
-    public Models(Console console) {
+    /**
+     * Starts to look for servers.
+     *
+     * @param price of energy now
+     */
+    public Models(Console console, Supplier<Optional<EnergyPrice>> price) {
         this.console = console;
+        this.price = price;
         thread.repeat("a look at the model servers", PAUSE, this::find);
     }
 
-    private static ApiResponse metrics(Route.Call call) {
+    /** The models of all nodes. */
+    List<ModelLine> lines() {
+        return ModelLine.of(console.view(), price.get());
+    }
+
+    /** The list of models, their metrics, and the nodes with room for a model. */
+    static List<Route> routes(Function<ClusterView, List<ModelLine>> lines) {
+        return List.of(
+                Route.ofView("/api/v1/models", snapshot -> ModelJson.of(lines.apply(snapshot.view()))),
+                Route.json(
+                        "/api/v1/models/room",
+                        call -> call.answer(ModelJson.rooms(
+                                ModelRoom.of(call.snapshot().view(), call.number("mib", 0, Integer.MAX_VALUE, 0)))),
+                        "mib"),
+                Route.of(
+                        "/api/v1/models/metrics",
+                        Stream.of(MetricsText.values())
+                                .map(MetricsText::mediaType)
+                                .toList(),
+                        call -> metrics(call, lines.apply(call.snapshot().view()))));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return routes(view -> ModelLine.of(view, price.get()));
+    }
+
+    private static ApiResponse metrics(Route.Call call, List<ModelLine> lines) {
         MetricsText format = Stream.of(MetricsText.values())
                 .filter(each -> each.mediaType().equals(call.type()))
                 .findFirst()
                 .orElse(MetricsText.PROMETHEUS);
-        return call.answer(format.write(
-                        ModelMetrics.of(ModelLine.of(call.snapshot().view()))))
-                .with("Content-Type", format.contentType());
+        return call.answer(format.write(ModelMetrics.of(lines))).with("Content-Type", format.contentType());
     }
 
     /** The page is in the menu as long as a node serves a model. */
@@ -82,13 +103,8 @@ public final class Models implements Feature {
                                 node.isAlive() && !ServedModel.of(node.state()).isEmpty())));
     }
 
-    @Override
-    public List<Route> routes() {
-        return ROUTES;
-    }
-
     /** Asks the kernel and the servers. */
-    private final class OwnHost implements ModelWatch.Host {
+    private static final class OwnHost implements ModelWatch.Host {
         private static final int USER_TIME = 11;
         private static final int SYSTEM_TIME = 12;
 
@@ -112,10 +128,8 @@ public final class Models implements Feature {
         }
 
         @Override
-        public Optional<Answer> get(ModelServer server, String path) throws InterruptedException {
-            return server.socket().isEmpty()
-                    ? Optional.empty()
-                    : client.get(server.socket().get(), path);
+        public Optional<Answer> get(InetSocketAddress socket, String path) throws InterruptedException {
+            return ServerClient.get(socket, path);
         }
     }
 
@@ -152,6 +166,5 @@ public final class Models implements Feature {
     @Override
     public void close() {
         thread.close();
-        client.close();
     }
 }

@@ -4,8 +4,10 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.corelink.console.Console;
 import org.corelink.console.ConsoleFacts;
+import org.corelink.exec.Pods;
 import org.corelink.gossip.Mode;
 import org.corelink.web.NodePage;
 
@@ -18,12 +20,27 @@ public class ModelsPage {
 
     @Inject
     public ModelsPage(Console console) {
-        models = ModelLine.of(console.view());
+        models = console.get(Models.class).lines();
         shared = console.get(ConsoleFacts.class).mode() != Mode.OPEN;
     }
 
     public List<ModelLine> getLines() {
         return models;
+    }
+
+    /** The names of the models that a user serves, each once; empty for none. */
+    public String namesOf(String account) {
+        return models.stream()
+                .filter(line -> line.user() != null && Pods.account(line.user()).equals(account))
+                .map(line -> line.model().name())
+                .filter(name -> !name.isEmpty())
+                .distinct()
+                .collect(Collectors.joining(", "));
+    }
+
+    /** Whether a model has a cost. */
+    public boolean isPriced() {
+        return models.stream().anyMatch(line -> !line.cost().isEmpty());
     }
 
     /** Whether nodes publish their models. */

@@ -2,11 +2,15 @@ package org.corelink.feature.model;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.corelink.exec.Command;
+import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessContainer;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
+import org.corelink.shared.Impure;
 import org.corelink.shared.JsonObject;
 
 /**
@@ -14,10 +18,58 @@ import org.corelink.shared.JsonObject;
  *
  * @param runner runs their commands
  */
+@Impure
 record PublishedPorts(ProgramRunner runner) {
     private static final String FORMAT = "{{json .NetworkSettings.Ports}}";
+    private static final String PROXY = "docker-proxy";
 
-    /** Where this node forwards connections to a TCP port of a container; empty if it does not, or if that is unknown. */
+    /** An address of a network in its file {@code fib_trie}. */
+    private static final Pattern LOCAL = Pattern.compile("-- ([0-9.]++)\\s++/32 host LOCAL");
+
+    /** Where this node forwards connections to a TCP port of a process in a container; empty if it does not, or if that is unknown. */
+    Optional<InetSocketAddress> of(HostProcess process, int port) throws InterruptedException {
+        Optional<ProcessContainer> container = ProcessContainer.of(process.folder());
+        return container.isEmpty()
+                ? Optional.empty()
+                : of(container.get(), port).or(() -> ofProxy(process, port));
+    }
+
+    /** A console in a container cannot ask Docker. But Docker starts a proxy for each published port, whose command line all can read. */
+    private static Optional<InetSocketAddress> ofProxy(HostProcess process, int port) {
+        List<String> addresses = LOCAL.matcher(ProcFiles.read(process.folder().resolve("net/fib_trie")))
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        return HostProcess.all(process.folder().getParent())
+                .filter(other -> other.uid() == 0)
+                .map(HostProcess::arguments)
+                .flatMap(arguments -> forwarded(arguments, addresses, port).stream())
+                .findFirst();
+    }
+
+    /** Where a program listens, if it is a proxy for this port at one of these addresses. */
+    static Optional<InetSocketAddress> forwarded(List<String> arguments, List<String> addresses, int port) {
+        boolean isProxy = !arguments.isEmpty()
+                && EngineCommand.fileName(arguments.getFirst()).equals(PROXY)
+                && value(arguments, "-proto").equals("tcp")
+                && addresses.contains(value(arguments, "-container-ip"))
+                && value(arguments, "-container-port").equals(Integer.toString(port));
+        try {
+            return isProxy
+                    ? Optional.of(address(value(arguments, "-host-ip"), value(arguments, "-host-port")))
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            // The proxy of another Docker version can have other options.
+            return Optional.empty();
+        }
+    }
+
+    private static String value(List<String> arguments, String option) {
+        int place = arguments.indexOf(option) + 1;
+        return place > 0 && place < arguments.size() ? arguments.get(place) : "";
+    }
+
+    /** The same as Docker or Podman reports it. */
     Optional<InetSocketAddress> of(ProcessContainer container, int port) throws InterruptedException {
         ProgramResult result = runner.run(
                 Command.of(container.program(), "inspect", "--type=container", "--format", FORMAT, container.id()));
@@ -25,7 +77,8 @@ record PublishedPorts(ProgramRunner runner) {
             return result.isSuccess()
                     ? JsonObject.read(result.text()).list(port + "/tcp", JsonObject.class).stream()
                             .findFirst()
-                            .map(PublishedPorts::address)
+                            .map(binding ->
+                                    address(binding.text("HostIp").orElse(""), binding.requiredText("HostPort")))
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
             // A container without a network has "null".
@@ -33,8 +86,7 @@ record PublishedPorts(ProgramRunner runner) {
         }
     }
 
-    private static InetSocketAddress address(JsonObject binding) {
-        String host = binding.text("HostIp").filter(text -> !text.isEmpty()).orElse("0.0.0.0");
-        return new InetSocketAddress(InetAddress.ofLiteral(host), Integer.parseInt(binding.requiredText("HostPort")));
+    private static InetSocketAddress address(String host, String port) {
+        return new InetSocketAddress(InetAddress.ofLiteral(host.isEmpty() ? "0.0.0.0" : host), Integer.parseInt(port));
     }
 }

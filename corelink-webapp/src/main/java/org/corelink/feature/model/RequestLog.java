@@ -1,74 +1,98 @@
 package org.corelink.feature.model;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import org.corelink.exec.RunningProcess;
+import org.corelink.feature.model.ServerReport.Counts;
 import org.corelink.feature.model.ServerReport.Loaded;
 import org.corelink.node.usage.ServedModel.Use;
 import org.jspecify.annotations.Nullable;
 
-/** When each model of this node had its last request, as far as this console has observed it. For one thread. */
+/** The requests for a model, as far as this console has observed them. For one thread. */
 final class RequestLog {
-    private final Map<Key, Observed> observed = new HashMap<>();
-    private final Set<Key> present = new HashSet<>();
+    private static final double NANOS_PER_SECOND = 1e9;
 
-    private record Key(RunningProcess server, String model) {}
+    private final TokenEnergy energy = new TokenEnergy();
+
+    /** The last answer with any count, and its time. A server that hangs for a while has had no request by that. */
+    private Counts before = Counts.UNKNOWN;
+
+    private long beforeNanos;
+    private long lookNanos;
+
+    /** Time of the last request, or of the first look. */
+    private long usedNanos;
+
+    private boolean wasUsed;
+
+    /** Begins with the first look at the model. */
+    RequestLog(long nanos) {
+        lookNanos = nanos;
+        usedNanos = nanos;
+    }
 
     /**
-     * A look at a model.
-     *
-     * @param usedNanos last time at which a request was seen, or the first look
-     */
-    private record Observed(Loaded model, long nanos, long usedNanos) {}
-
-    /**
-     * The use of a model now.
+     * The use of the model now.
      *
      * @param isWorking whether the processes of the server have worked since the last look. That only counts if the server does not count
      *     its requests
+     * @param watts power of its GPUs; null if unknown
      */
-    Use after(RunningProcess server, Loaded model, boolean isWorking, long nanos) {
-        Key key = new Key(server, model.name());
-        present.add(key);
-        Observed before = observed.get(key);
-        boolean isUsed = before == null || isUsed(model, before.model) || (!model.isCounted() && isWorking);
-        long used = isUsed ? nanos : before.usedNanos;
-        observed.put(key, new Observed(model, nanos, used));
-        return new Use(model.isAsleep(), model.running(), model.waiting(), tokensPerSecond(model, before, nanos), (int)
-                Duration.ofNanos(nanos - used).toMinutes());
+    Use after(Loaded model, boolean isWorking, @Nullable Double watts, long nanos) {
+        Counts now = model.counts();
+        if (hasRequests(now) || (!now.isComplete() && isWorking && !model.isAsleep())) {
+            usedNanos = nanos;
+            wasUsed = true;
+        }
+        Double tokens = growth(before.tokens(), now.tokens());
+        energy.add(
+                watts == null ? null : (Double) (watts * (nanos - lookNanos) / NANOS_PER_SECOND),
+                Objects.requireNonNullElse(tokens, 0.0),
+                nanos);
+        lookNanos = nanos;
+        Integer speed = tokensPerSecond(now, tokens, (nanos - beforeNanos) / NANOS_PER_SECOND);
+        if (!now.equals(Counts.UNKNOWN)) {
+            before = now;
+            beforeNanos = nanos;
+        }
+        int quiet = (int) Duration.ofNanos(nanos - usedNanos).toMinutes();
+        return new Use(
+                model.isAsleep(),
+                now.running(),
+                now.waiting(),
+                speed,
+                quiet == 0 && !wasUsed ? null : (Integer) quiet,
+                energy.wattHours());
     }
 
-    /** Forgets the models that were not seen since the last call. */
-    void forgetOthers() {
-        observed.keySet().retainAll(present);
-        present.clear();
-    }
-
-    private static boolean isUsed(Loaded now, Loaded before) {
+    private boolean hasRequests(Counts now) {
         return isPositive(now.running())
                 || isPositive(now.waiting())
-                || !Objects.equals(now.tokens(), before.tokens())
-                || !Objects.equals(now.trace(), before.trace());
+                || differ(now.tokens(), before.tokens())
+                || differ(now.trace(), before.trace());
+    }
+
+    private static boolean differ(@Nullable Object first, @Nullable Object second) {
+        return first != null && second != null && !first.equals(second);
     }
 
     private static boolean isPositive(@Nullable Integer number) {
         return number != null && number > 0;
     }
 
-    private static @Nullable Integer tokensPerSecond(Loaded now, @Nullable Observed before, long nanos) {
-        if (now.tokens() == null) {
+    /** Null if a value is unknown, or if the counter has begun anew. */
+    private static @Nullable Double growth(@Nullable Double earlier, @Nullable Double later) {
+        return earlier == null || later == null || earlier > later ? null : (Double) (later - earlier);
+    }
+
+    /** llama.cpp and SGLang count the tokens of a request only at its end, so their other values come first. */
+    private @Nullable Integer tokensPerSecond(Counts now, @Nullable Double tokens, double seconds) {
+        if (now.tokensPerSecond() != null) {
             // SGLang keeps the last value while no request runs.
-            return now.running() != null && now.running() == 0 ? (Integer) 0 : now.tokensPerSecond();
+            return Objects.equals(now.running(), 0) ? (Integer) 0 : now.tokensPerSecond();
         }
-        Double earlier = before == null ? null : before.model.tokens();
-        if (earlier == null || earlier > now.tokens() || nanos <= before.nanos) {
-            return null;
-        }
-        double seconds = (nanos - before.nanos) / 1e9;
-        return (int) Math.round((now.tokens() - earlier) / seconds);
+        Double steps = growth(before.steps(), now.steps());
+        Integer running = isPositive(now.running()) ? now.running() : before.running();
+        Double generated = steps == null || running == null ? tokens : (Double) (steps * Math.max(1, running));
+        return generated == null || seconds <= 0 ? null : (Integer) (int) Math.round(generated / seconds);
     }
 }

@@ -20,7 +20,7 @@ import org.corelink.shared.Impure;
 
 /** Sends GET requests to model servers on this node, without a proxy, redirections or keys. */
 @Impure
-final class ServerClient implements AutoCloseable {
+final class ServerClient {
     /** Time for a whole answer. */
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -29,15 +29,17 @@ final class ServerClient implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(ServerClient.class.getName());
 
-    private final HttpClient client = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .followRedirects(HttpClient.Redirect.NEVER)
-            .proxy(HttpClient.Builder.NO_PROXY)
-            .connectTimeout(TIMEOUT)
-            .build();
+    private ServerClient() {}
 
     /** The answer of a server; empty if there is none in time, or if it is too long. */
-    Optional<Answer> get(InetSocketAddress server, String path) throws InterruptedException {
+    static Optional<Answer> get(InetSocketAddress server, String path) throws InterruptedException {
+        // A client keeps its connections, and each open connection occupies a thread of llama.cpp.
+        HttpClient client = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .proxy(HttpClient.Builder.NO_PROXY)
+                .connectTimeout(TIMEOUT)
+                .build();
         HttpRequest request = HttpRequest.newBuilder(address(server, path)).build();
         CompletableFuture<HttpResponse<byte[]>> response =
                 client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MOST_BYTES));
@@ -49,7 +51,7 @@ final class ServerClient implements AutoCloseable {
             return Optional.empty();
         } finally {
             // Also ends an answer that still arrives.
-            response.cancel(true);
+            client.shutdownNow();
         }
     }
 
@@ -59,10 +61,5 @@ final class ServerClient implements AutoCloseable {
         return URI.create(
                 "http://" + (bound instanceof Inet6Address && !bound.isAnyLocalAddress() ? "[" + host + "]" : host)
                         + ":" + server.getPort() + path);
-    }
-
-    @Override
-    public void close() {
-        client.shutdownNow();
     }
 }

@@ -5,14 +5,10 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 import org.corelink.exec.ProcFiles;
-import org.corelink.exec.ProcessContainer;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.exec.RunningProcess;
 import org.corelink.exec.SocketTable;
@@ -28,9 +24,9 @@ import org.jspecify.annotations.Nullable;
  */
 @Impure
 final class ServerSearch {
-    private static final int MOST_GENERATIONS = 16;
     private static final int MOST_BYTES = 1 << 17;
-    private static final String NETWORK = "ns/net";
+    private static final String NETWORK = "net/tcp";
+    private static final Pattern VLLM_KEY = Pattern.compile("(?:^|\\x00)VLLM_API_KEY=[^\\x00]");
 
     private final Path proc;
     private final PublishedPorts published;
@@ -41,38 +37,51 @@ final class ServerSearch {
     }
 
     /** A process with the command line of a server. */
-    private record Candidate(Path folder, EngineCommand command) {}
+    private record Candidate(HostProcess process, EngineCommand command) {}
 
     /** The server that has started a process, or is the process; empty for all other programs. */
     Optional<ModelServer> find(long pid) throws InterruptedException {
-        List<Candidate> servers = Stream.iterate(proc.resolve(Long.toString(pid)), ProcFiles::parent)
-                .limit(MOST_GENERATIONS)
-                .takeWhile(Files::exists)
-                .flatMap(folder ->
-                        EngineCommand.of(arguments(folder)).map(command -> new Candidate(folder, command)).stream())
+        HostProcess process = new HostProcess(proc.resolve(Long.toString(pid)));
+        Optional<RayWorker> worker = RayWorker.of(process);
+        List<Candidate> servers = worker.flatMap(RayWorker::server)
+                .orElse(process)
+                .withParents()
+                .flatMap(each -> each.command().map(command -> new Candidate(each, command)).stream())
                 .toList();
         if (servers.isEmpty()) {
-            return Optional.empty();
+            return worker.flatMap(ServerSearch::withoutServer);
         }
         // Ollama starts llama-server, and knows the model. A llama-server without a model starts one for each.
-        Candidate reached = servers.getLast();
-        Candidate asked = reached.command.engine() == Engine.LLAMA_CPP ? servers.getFirst() : reached;
-        Optional<RunningProcess> process =
-                RunningProcess.find(Long.parseLong(reached.folder.getFileName().toString()));
-        if (process.isEmpty()) {
-            return Optional.empty();
+        Optional<ModelServer> reached = server(servers.getLast());
+        if (reached.isEmpty()
+                || servers.size() == 1
+                || servers.getLast().command.engine() != Engine.LLAMA_CPP) {
+            return reached;
         }
-        Optional<InetSocketAddress> socket = socket(reached);
-        return Optional.of(new ModelServer(
-                process.get(),
-                access(reached, socket),
-                asked.command,
-                (asked.equals(reached) ? socket : socket(asked)).filter(_ -> !asked.command.isTls())));
+        return server(servers.getFirst())
+                .map(child -> new ModelServer(
+                        child.process(), reached.get().access(), child.command(), child.socket(), reached));
     }
 
-    private static List<String> arguments(Path folder) {
-        String line = ProcFiles.beginning(folder.resolve("cmdline"));
-        return line.isEmpty() ? List.of() : Arrays.asList(line.split("\0"));
+    private static Optional<ModelServer> withoutServer(RayWorker worker) {
+        return RunningProcess.find(worker.first().pid())
+                .map(first -> new ModelServer(
+                        first,
+                        new Access(Reach.WORKERS, 0, false, null),
+                        new EngineCommand(Engine.VLLM, List.of()),
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
+    private Optional<ModelServer> server(Candidate server) throws InterruptedException {
+        Optional<InetSocketAddress> socket = socket(server);
+        return RunningProcess.find(server.process.pid())
+                .map(process -> new ModelServer(
+                        process,
+                        access(server, socket),
+                        server.command,
+                        socket.filter(_ -> !server.command.isTls()),
+                        Optional.empty()));
     }
 
     private static Access access(Candidate server, Optional<InetSocketAddress> socket) {
@@ -88,9 +97,9 @@ final class ServerSearch {
         if (server.command.engine() != Engine.VLLM) {
             return null;
         }
-        String environment =
-                new String(ProcFiles.bytes(server.folder.resolve("environ"), MOST_BYTES), StandardCharsets.UTF_8);
-        if (server.command.has("--api-key") || environment.contains("VLLM_API_KEY=")) {
+        String environment = new String(
+                ProcFiles.bytes(server.process.folder().resolve("environ"), MOST_BYTES), StandardCharsets.UTF_8);
+        if (server.command.has("--api-key") || VLLM_KEY.matcher(environment).find()) {
             return true;
         }
         boolean isUnknown = environment.isEmpty() || server.command.has("--config");
@@ -100,58 +109,44 @@ final class ServerSearch {
     /** Where the server listens on this node. */
     private Optional<InetSocketAddress> socket(Candidate server) throws InterruptedException {
         Optional<InetSocketAddress> listening = listening(server);
-        if (listening.isEmpty() || isOnNode(server.folder)) {
+        if (listening.isEmpty() || isOnNode(server.process.folder())) {
             return listening;
         }
-        Optional<ProcessContainer> container = ProcessContainer.of(server.folder);
-        return container.isEmpty()
+        // A published port does not lead to the loopback address of a container.
+        return listening.get().getAddress().isLoopbackAddress()
                 ? Optional.empty()
-                : published.of(container.get(), listening.get().getPort());
+                : published.of(server.process, listening.get().getPort());
     }
 
     /** Where the server listens in its network: on the port of its command line, or on its only one. */
     private static Optional<InetSocketAddress> listening(Candidate server) {
-        List<SocketTable.Row> own = ownSockets(server.folder);
-        for (int port : server.command.ports()) {
-            for (SocketTable.Row row : own) {
-                if (row.port() == port) {
-                    return Optional.of(new InetSocketAddress(row.address(), port));
-                }
-            }
-        }
-        boolean isOnly = own.stream().map(SocketTable.Row::port).distinct().count() == 1;
-        return isOnly && !server.command.has("--port")
-                ? own.stream().findFirst().map(row -> new InetSocketAddress(row.address(), row.port()))
-                : Optional.empty();
-    }
-
-    /** The listening sockets of a process, or of its user if its open files cannot be read. */
-    private static List<SocketTable.Row> ownSockets(Path folder) {
-        Set<String> open = ProcFiles.openFiles(folder).map(Path::toString).collect(Collectors.toSet());
-        long uid = uid(folder);
-        return Stream.of("net/tcp", "net/tcp6")
-                .flatMap(table -> SocketTable.parse(ProcFiles.read(folder.resolve(table))).stream())
+        Optional<List<SocketTable.Row>> own = server.process.sockets();
+        long uid = server.process.uid();
+        List<SocketTable.Row> rows = own.map(List::stream)
+                .orElseGet(() -> server.process.network().filter(row -> row.uid() == uid))
                 .filter(row -> row.state() == SocketTable.LISTENING)
-                .filter(row -> open.isEmpty() ? row.uid() == uid : open.contains("socket:[" + row.inode() + "]"))
                 .toList();
-    }
-
-    private static long uid(Path folder) {
-        try {
-            return RunningProcess.ownerOf(folder);
-        } catch (IOException e) {
-            // It has just ended.
-            return -1;
-        }
+        // Without the open files of the server, the only port of its user can belong to any program.
+        boolean isOnly = own.isPresent()
+                && server.command.hasOnlyApiPort()
+                && rows.stream().map(SocketTable.Row::port).distinct().count() == 1;
+        return server.command.ports().stream()
+                .flatMap(port -> rows.stream().filter(row -> row.port() == port))
+                .findFirst()
+                .or(() -> rows.stream().filter(_ -> isOnly).findFirst())
+                .map(row -> new InetSocketAddress(row.address(), row.port()));
     }
 
     /** Whether the process uses the network of this node, and not one of a container. */
     private boolean isOnNode(Path folder) {
+        // Only root may read the link ns/net of other users. Each network has a file of its own for its sockets, which
+        // all can examine.
         try {
-            return Files.readSymbolicLink(folder.resolve(NETWORK))
-                    .equals(Files.readSymbolicLink(proc.resolve("self").resolve(NETWORK)));
+            return Files.getAttribute(folder.resolve(NETWORK), "unix:ino")
+                    .equals(Files.getAttribute(proc.resolve("self").resolve(NETWORK), "unix:ino"));
         } catch (IOException e) {
-            return ProcessContainer.of(folder).isEmpty();
+            // It has just ended.
+            return false;
         }
     }
 }

@@ -2,6 +2,8 @@ package org.corelink.node.usage;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.node.NodeState;
 import org.corelink.node.Section;
@@ -22,7 +24,6 @@ public record ServedModel(String name, Engine engine, Access access, Placement p
 
     private static final int HOUR = 60;
     private static final int DAY = 24 * HOUR;
-    private static final String UNKNOWN = "n/a";
 
     /** The program that serves a model. New ones come last. */
     public enum Engine {
@@ -50,7 +51,9 @@ public record ServedModel(String name, Engine engine, Access access, Placement p
         UNKNOWN,
         /** From its node only. */
         NODE,
-        NETWORK
+        NETWORK,
+        /** The node only has workers of Ray. Their server is on another node, or unknown. */
+        WORKERS
     }
 
     /**
@@ -61,20 +64,7 @@ public record ServedModel(String name, Engine engine, Access access, Placement p
      * @param needsKey whether the server requires a key
      */
     public record Access(
-            Reach reach, int port, boolean isTls, @Nullable Boolean needsKey) {
-        /** The address for programs that use the API of OpenAI, given the name of the node; empty if it is unknown. */
-        public String address(String node) {
-            String host = reach == Reach.NODE ? "localhost" : node;
-            return port == 0 || reach == Reach.UNKNOWN
-                    ? ""
-                    : (isTls ? "https://" : "http://") + host + ":" + port + "/v1";
-        }
-
-        /** Whether each host of the network can use the server. */
-        public boolean isOpen() {
-            return reach == Reach.NETWORK && Boolean.FALSE.equals(needsKey);
-        }
-    }
+            Reach reach, int port, boolean isTls, @Nullable Boolean needsKey) {}
 
     /**
      * Where the model is.
@@ -83,16 +73,17 @@ public record ServedModel(String name, Engine engine, Access access, Placement p
      * @param memoryMiB memory of these GPUs that the server holds
      * @param cpuPercent part of the model that runs on the CPU
      * @param server process id of the server
-     * @param worker process id of the server, or of a child of it, on the first of the GPUs
+     * @param workers ids of its processes on the GPUs, at least one
      */
     public record Placement(
             List<Integer> gpus,
             @Nullable Integer memoryMiB,
             @Nullable Integer cpuPercent,
             long server,
-            long worker) {
+            List<Long> workers) {
         public Placement {
             gpus = List.copyOf(gpus);
+            workers = List.copyOf(workers);
         }
     }
 
@@ -104,13 +95,15 @@ public record ServedModel(String name, Engine engine, Access access, Placement p
      * @param waiting requests that wait
      * @param tokensPerSecond generated for all requests
      * @param quietMinutes for how long there was no request, as far as the node has observed it
+     * @param wattHours energy of its GPUs for a million tokens in the last 24 hours
      */
     public record Use(
             boolean isAsleep,
             @Nullable Integer running,
             @Nullable Integer waiting,
             @Nullable Integer tokensPerSecond,
-            @Nullable Integer quietMinutes) {}
+            @Nullable Integer quietMinutes,
+            @Nullable Integer wattHours) {}
 
     /** The models of a node; empty if it has none, or does not publish them. */
     public static List<ServedModel> of(NodeState state) {
@@ -122,12 +115,21 @@ public record ServedModel(String name, Engine engine, Access access, Placement p
         return of(state).stream().filter(model -> model.placement.gpus.contains(gpu));
     }
 
+    /** What a process of a node serves: {@code "qwen3-32b (vLLM)"}; empty for other programs. */
+    public static Optional<String> title(NodeState state, long pid) {
+        List<ServedModel> models = of(state).stream()
+                .filter(model -> !model.name.isEmpty() && model.placement.workers.contains(pid))
+                .toList();
+        String names = models.stream().map(ServedModel::name).collect(Collectors.joining(", "));
+        return models.stream().findFirst().map(model -> names + " (" + model.engine.label + ")");
+    }
+
     /** The user of the server, given the state of its node; null if unknown. */
     public @Nullable String user(NodeState state) {
         return state.gpus().stream()
                 .filter(gpu -> placement.gpus.contains(gpu.index()))
                 .flatMap(gpu -> Stream.ofNullable(gpu.reading().processes()).flatMap(List::stream))
-                .filter(process -> process.pid() == placement.worker)
+                .filter(process -> placement.workers.contains(process.pid()))
                 .map(process -> process.owner().user())
                 .filter(Objects::nonNull)
                 .findFirst()
@@ -137,18 +139,6 @@ public record ServedModel(String name, Engine engine, Access access, Placement p
     /** Whether requests have arrived in the last hour. Until then, the memory of the server is in use. */
     public boolean isInUse() {
         return use.quietMinutes != null && use.quietMinutes < HOUR;
-    }
-
-    /** For how long there was no request: {@code "25 minutes"}, {@code "3 hours"}, {@code "3 days"}. */
-    public String quietInWords() {
-        Integer minutes = use.quietMinutes;
-        if (minutes == null) {
-            return UNKNOWN;
-        }
-        if (minutes < 2 * HOUR) {
-            return minutes + (minutes == 1 ? " minute" : " minutes");
-        }
-        return minutes < 2 * DAY ? minutes / HOUR + " hours" : minutes / DAY + " days";
     }
 
     /** Whether requests have arrived in the last 24 hours. */

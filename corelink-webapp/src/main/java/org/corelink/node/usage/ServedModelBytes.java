@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServedModelBytes {
     private static final int MAX_NAME_BYTES = 60;
+    private static final int MAX_MODEL_BYTES = 256;
     private static final int MAX_GPUS = 16;
 
     private static final int TLS = 1;
@@ -31,16 +32,18 @@ final class ServedModelBytes {
 
     static byte[] write(List<ServedModel> models) {
         ByteBuffer out = ByteBuffer.allocate(Section.MAX_BYTES);
+        int room = Math.min(MAX_MODEL_BYTES, Section.MAX_BYTES / Math.clamp(models.size(), 1, ServedModel.MOST));
         models.stream().limit(ServedModel.MOST).forEach(model -> {
             int start = out.position();
             out.put((byte) 0);
-            write(model, out);
+            write(model, out, start + room);
             out.put(start, (byte) (out.position() - start - 1));
         });
         return Arrays.copyOf(out.array(), out.position());
     }
 
-    private static void write(ServedModel model, ByteBuffer out) {
+    /** The values after the first worker are left out if they have no room before this end. */
+    private static void write(ServedModel model, ByteBuffer out, int end) {
         byte[] name = bytes(model.name());
         Access access = model.access();
         Use use = model.use();
@@ -62,7 +65,15 @@ final class ServedModelBytes {
         out.putInt(known(use.quietMinutes(), Integer.MAX_VALUE));
         out.putInt(known(model.placement().memoryMiB(), Integer.MAX_VALUE));
         out.putInt((int) model.placement().server());
-        out.putInt((int) model.placement().worker());
+        List<Long> workers = model.placement().workers();
+        out.putInt(workers.getFirst().intValue());
+        int room = end - out.position() - Integer.BYTES - 1;
+        if (room >= 0) {
+            List<Long> others =
+                    workers.stream().skip(1).limit(room / Integer.BYTES).toList();
+            out.putInt(known(use.wattHours(), Integer.MAX_VALUE)).put((byte) others.size());
+            others.forEach(pid -> out.putInt(pid.intValue()));
+        }
     }
 
     /** The beginning of a name that has room, in UTF-8. */
@@ -106,13 +117,17 @@ final class ServedModelBytes {
         Integer running = number(in.getShort());
         Integer waiting = number(in.getShort());
         Integer cpuPercent = number(in.get());
-        Use use = new Use((flags & ASLEEP) != 0, running, waiting, number(in.getInt()), number(in.getInt()));
-        Placement placement = new Placement(
-                gpus,
-                number(in.getInt()),
-                cpuPercent,
-                Integer.toUnsignedLong(in.getInt()),
-                Integer.toUnsignedLong(in.getInt()));
+        Integer tokens = number(in.getInt());
+        Integer quiet = number(in.getInt());
+        Integer memory = number(in.getInt());
+        long server = Integer.toUnsignedLong(in.getInt());
+        List<Long> workers = new ArrayList<>(List.of(Integer.toUnsignedLong(in.getInt())));
+        Integer energy = in.hasRemaining() ? number(in.getInt()) : null;
+        Use use = new Use((flags & ASLEEP) != 0, running, waiting, tokens, quiet, energy);
+        for (int left = in.hasRemaining() ? in.get() : 0; left > 0; left--) {
+            workers.add(Integer.toUnsignedLong(in.getInt()));
+        }
+        Placement placement = new Placement(gpus, memory, cpuPercent, server, workers);
         String text = PrintableText.clean(new String(name, StandardCharsets.UTF_8), MAX_NAME_BYTES);
         return new ServedModel(text, engine, access, placement, use);
     }

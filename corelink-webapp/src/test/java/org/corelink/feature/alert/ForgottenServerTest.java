@@ -33,12 +33,12 @@ class ForgottenServerTest {
 
     /** A server of anna on two GPUs, each with a process. */
     private static NodeView node(int quietMinutes) {
-        ServedModel sample = SampleModels.used(new Use(false, 0, 0, 0, quietMinutes));
+        ServedModel sample = SampleModels.used(new Use(false, 0, 0, 0, quietMinutes, null));
         ServedModel model = new ServedModel(
                 sample.name(),
                 sample.engine(),
                 sample.access(),
-                new Placement(List.of(0, 1), 43_008, 0, 4_711, 4_712),
+                new Placement(List.of(0, 1), 43_008, 0, 4_711, List.of(4_712L, 4_713L)),
                 sample.use());
         List<Gpu> gpus = IntStream.of(0, 1)
                 .mapToObj(index -> new Gpu(

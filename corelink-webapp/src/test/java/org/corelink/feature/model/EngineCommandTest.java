@@ -22,6 +22,8 @@ class EngineCommandTest {
         python3 -m sglang.launch_server --model-path deepseek-ai/DeepSeek-V3                | SGLANG    | 30000 | deepseek-ai/DeepSeek-V3
         /usr/local/bin/ollama serve                                                         | OLLAMA    | 11434 | ''
         ./llama-server -m models/gemma-12b.gguf                                             | LLAMA_CPP | 8080  | gemma-12b
+        llama serve -m gemma.gguf --port 81                                                 | LLAMA_CPP | 81    | gemma
+        vllm serve a_b --served_model_name=my_qwen                                          | VLLM      | 8000  | my_qwen
         llama-server -hf ggml-org/gemma-3-12b-it-GGUF                                       | LLAMA_CPP | 8080  | ggml-org/gemma-3-12b-it-GGUF
         /home/anna/.lmstudio/.internal/utils/node worker.js                                 | LM_STUDIO | 1234  | ''
         """)
@@ -41,6 +43,7 @@ class EngineCommandTest {
                 "python3 -m vllm.entrypoints.cli.bench",
                 "vllm bench serve",
                 "ollama run llama3",
+                "llama cli -m gemma.gguf",
                 "nginx: worker process",
                 "bash -c vllm serve x"
             })

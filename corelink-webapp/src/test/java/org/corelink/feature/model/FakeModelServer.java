@@ -13,7 +13,8 @@ final class FakeModelServer {
 
     public static void main(String[] arguments) throws IOException {
         int port = Integer.parseInt(arguments[arguments.length - 1]);
-        byte[] properties = EngineApiTest.recorded("llama-cpp-2026-props.json").getBytes(UTF_8);
+        byte[] properties =
+                EngineApiTest.recorded("llama-cpp-b9222/asleep.json").getBytes(UTF_8);
         HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
         server.createContext("/props", exchange -> {
             exchange.sendResponseHeaders(200, properties.length);

@@ -5,15 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.corelink.api.MetricsText;
 import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.Column;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.Row;
 import org.corelink.cluster.Views;
 import org.corelink.gossip.MemberState;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
+import org.corelink.gpu.GpuProcess;
+import org.corelink.gpu.GpuProcess.Owner;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.PcieLink;
+import org.corelink.history.readings.EnergyPrice;
+import org.corelink.node.usage.ServedModel;
+import org.corelink.node.usage.ServedModel.Access;
+import org.corelink.node.usage.ServedModel.Placement;
+import org.corelink.node.usage.ServedModel.Reach;
 import org.corelink.node.usage.ServedModel.Use;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ModelLineTest {
     private static final NodeView WS7 = Views.named("ws7", Views.node("ws7", 97));
+    private static final Optional<EnergyPrice> PRICE = Optional.of(new EnergyPrice(0.3, "EUR"));
 
     private static ClusterView view(Use use, NodeView... others) {
         NodeView[] nodes = new NodeView[others.length + 1];
@@ -30,7 +41,7 @@ class ModelLineTest {
     }
 
     private static ModelLine line(Use use, NodeView... others) {
-        return ModelLine.of(view(use, others)).getFirst();
+        return ModelLine.of(view(use, others), PRICE).getFirst();
     }
 
     /** A node with a free GPU of this size. */
@@ -55,13 +66,14 @@ class ModelLineTest {
         - | - | -   | -    | n/a
         """)
     void useIsInWords(Integer running, Integer waiting, Integer tokens, Integer quiet, String words) {
-        assertThat(line(new Use(false, running, waiting, tokens, quiet)).use()).isEqualTo(words);
+        assertThat(line(new Use(false, running, waiting, tokens, quiet, null)).use())
+                .isEqualTo(words);
     }
 
     /** The model needs 50,000 MiB, and a tenth of the memory stays free. */
     @Test
     void nodeWithRoomForAllOfTheModelIsNamed() {
-        Use use = new Use(false, null, null, null, 0);
+        Use use = new Use(false, null, null, null, 0, null);
         assertThat(line(use, free("small", 55_000)).problem())
                 .isEqualTo("38 % of it runs on the CPU, because GPU 0 had too little memory.");
         assertThat(line(use, free("small", 55_000), free("ws5", 81_559)).problem())
@@ -69,20 +81,82 @@ class ModelLineTest {
         assertThat(line(use).remark()).isEqualTo("The server answers the whole network without a key.");
     }
 
+    @ParameterizedTest
+    @CsvSource(nullValues = "-", delimiter = '|', textBlock = """
+        1400 | 0.42 EUR per million tokens
+        40   | 0.012 EUR per million tokens
+        -    | ''
+        """)
+    void costNeedsEnergyAndAPrice(Integer wattHours, String cost) {
+        Use use = new Use(false, 0, 0, 0, 0, wattHours);
+        assertThat(line(use).cost()).isEqualTo(cost);
+        assertThat(ModelLine.of(view(use), Optional.empty()).getFirst().cost()).isEmpty();
+    }
+
+    private static ModelLine line(Access access, NodeView node) {
+        ServedModel model = SampleModels.LLAMA;
+        return new ModelLine(
+                new ServedModel(model.name(), model.engine(), access, model.placement(), model.use()),
+                node,
+                null,
+                "",
+                null);
+    }
+
+    @Test
+    void addressHasTheNameOfTheNodeUnlessItListensOnLoopback() {
+        Access open = new Access(Reach.NETWORK, 8_000, false, null);
+        assertThat(line(open, WS7).address()).isEqualTo("http://ws7:8000/v1");
+        assertThat(line(open, WS7).remark()).isEmpty();
+        assertThat(line(open, Views.named("Lab 2", WS7)).address()).isEqualTo("http://" + WS7.address() + ":8000/v1");
+        assertThat(line(new Access(Reach.NODE, 8_443, true, false), WS7).address())
+                .isEqualTo("https://localhost:8443/v1");
+        ModelLine workers = line(new Access(Reach.WORKERS, 0, false, null), WS7);
+        assertThat(workers.address()).isEmpty();
+        assertThat(workers.remark()).contains("workers of Ray");
+    }
+
+    @Test
+    void rowOfTheGpuShowsTheModelInPlaceOfItsProgram() {
+        List<GpuProcess> processes = List.of(
+                new GpuProcess(4_712, GpuProcess.Type.COMPUTE, 31_000, Owner.ofProgram("anna", "ollama", null)),
+                new GpuProcess(5_000, GpuProcess.Type.COMPUTE, 1_000, Owner.ofProgram("anna", "train.py", null)));
+        NodeView plain = Views.with(
+                WS7, List.of(new Gpu(0, "H100", PcieLink.UNKNOWN, new GpuReading(Map.of(), null, processes))), null);
+        ServedModel model = SampleModels.LLAMA;
+        Placement whole = new Placement(List.of(0), 31_000, 0, 4_711, List.of(4_712L));
+        Row before = Row.of(plain).findFirst().orElseThrow();
+        Row row = Row.of(SampleModels.on(
+                        plain, new ServedModel(model.name(), model.engine(), model.access(), whole, model.use())))
+                .findFirst()
+                .orElseThrow();
+        assertThat(Column.RUN.cell(before).text()).isEqualTo("ollama, train.py");
+        assertThat(Column.RUN.cell(row).text()).isEqualTo("llama3.3:70b (Ollama), train.py");
+        assertThat(row.hasSameCellsAs(before)).as("open pages get the name").isFalse();
+    }
+
+    @Test
+    void modelsWithTheSameShortenedNameHaveOneSample() {
+        ClusterView view = Views.view(1, SampleModels.on(WS7, SampleModels.LLAMA, SampleModels.LLAMA));
+        assertThat(new String(MetricsText.PROMETHEUS.write(ModelMetrics.of(ModelLine.of(view, PRICE))), UTF_8))
+                .containsOnlyOnce("corelink_model_cpu_ratio{");
+    }
+
     @Test
     void nodesThatAreDownServeNothing() {
         NodeView node = SampleModels.on(WS7, SampleModels.LLAMA);
-        assertThat(ModelLine.of(Views.view(1, Views.with(node, MemberState.DOWN, ""))))
+        assertThat(ModelLine.of(Views.view(1, Views.with(node, MemberState.DOWN, "")), PRICE))
                 .isEmpty();
     }
 
     @Test
     void unknownValuesHaveNoSample() {
         String metrics = new String(
-                MetricsText.PROMETHEUS.write(ModelMetrics.of(ModelLine.of(view(new Use(false, null, null, null, 90))))),
+                MetricsText.PROMETHEUS.write(
+                        ModelMetrics.of(ModelLine.of(view(new Use(false, null, null, null, 90, 1_000)), PRICE))),
                 UTF_8);
         assertThat(metrics)
-                .contains("corelink_model_idle_seconds{", "model=\"llama3.3:70b\"", "} 5400.0", "} 0.38")
+                .contains("corelink_model_idle_seconds{", "model=\"llama3.3:70b\"", "} 5400.0", "} 0.38", "} 3.6")
                 .doesNotContain("corelink_model_requests_running{");
     }
 }

@@ -1,7 +1,10 @@
 package org.corelink.feature.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +15,7 @@ import java.util.Set;
 import org.corelink.exec.RunningProcess;
 import org.corelink.feature.model.EngineApi.Answer;
 import org.corelink.gpu.Gpu;
+import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.PcieLink;
@@ -24,10 +28,14 @@ import org.junit.jupiter.api.Test;
 
 class ModelWatchTest {
     private static final long SERVER = ProcessHandle.current().pid();
+    private static final int ROUTER = 8_080;
+    private static final String IDLE =
+            "vllm:num_requests_running{model_name=\"qwen3\"} 0\nvllm:generation_tokens_total ";
 
     private final Map<String, Answer> answers = new HashMap<>();
-    private final Map<Long, EngineCommand> servers = new HashMap<>();
+    private final Map<Long, ModelServer> servers = new HashMap<>();
     private final List<Long> searched = new ArrayList<>();
+    private final List<String> requested = new ArrayList<>();
     private long ticks;
     private long minutes;
 
@@ -35,12 +43,7 @@ class ModelWatchTest {
         @Override
         public Optional<ModelServer> find(long pid) {
             searched.add(pid);
-            return Optional.ofNullable(servers.get(pid))
-                    .map(command -> new ModelServer(
-                            RunningProcess.find(SERVER).orElseThrow(),
-                            new Access(Reach.NETWORK, 8_000, false, null),
-                            command,
-                            Optional.empty()));
+            return Optional.ofNullable(servers.get(pid));
         }
 
         @Override
@@ -49,8 +52,9 @@ class ModelWatchTest {
         }
 
         @Override
-        public Optional<Answer> get(ModelServer server, String path) {
-            return Optional.ofNullable(answers.get(path));
+        public Optional<Answer> get(InetSocketAddress socket, String path) {
+            requested.add(path);
+            return Optional.ofNullable(answers.get(socket.getPort() == ROUTER ? "router" + path : path));
         }
     });
 
@@ -75,7 +79,29 @@ class ModelWatchTest {
     }
 
     private void start(long pid, String command) {
-        servers.put(pid, EngineCommand.of(List.of(command.split(" "))).orElseThrow());
+        servers.put(pid, server(command, 8_000, Optional.empty()));
+    }
+
+    private static ModelServer server(String command, int port, Optional<ModelServer> router) {
+        return new ModelServer(
+                RunningProcess.find(SERVER).orElseThrow(),
+                new Access(Reach.NETWORK, port, false, null),
+                EngineCommand.of(List.of(command.split(" "))).orElseThrow(),
+                Optional.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)),
+                router);
+    }
+
+    private void answer(String path, String file) {
+        answers.put(path, new Answer(200, EngineApiTest.recorded(file)));
+    }
+
+    private static Gpu drawing(int watts, Gpu gpu) {
+        return new Gpu(
+                gpu.index(),
+                "H100",
+                PcieLink.UNKNOWN,
+                new GpuReading(
+                        Map.of(GpuMetric.POWER, watts), null, gpu.reading().processes()));
     }
 
     @Test
@@ -89,7 +115,7 @@ class ModelWatchTest {
             assertThat(model.placement().gpus()).containsExactly(0, 1);
             assertThat(model.placement().memoryMiB()).isEqualTo(2_000);
             assertThat(model.placement().server()).isEqualTo(SERVER);
-            assertThat(model.placement().worker()).isEqualTo(7);
+            assertThat(model.placement().workers()).containsExactly(7L, 8L);
         });
     }
 
@@ -99,7 +125,7 @@ class ModelWatchTest {
         assertThat(look(gpu(0, 7))).singleElement().satisfies(model -> {
             assertThat(model.name()).isEqualTo("gemma");
             assertThat(model.access().needsKey()).isNull();
-            assertThat(model.use()).isEqualTo(new Use(false, null, null, null, 0));
+            assertThat(model.use()).isEqualTo(new Use(false, null, null, null, null, null));
         });
     }
 
@@ -108,11 +134,11 @@ class ModelWatchTest {
         start(7, "vllm serve qwen");
         String idle = "vllm:num_requests_running 0\nvllm:num_requests_waiting 0\nvllm:generation_tokens_total ";
         answers.put("/metrics", new Answer(200, idle + 6_000));
-        assertThat(use(Set.of())).isEqualTo(new Use(false, 0, 0, null, 0));
+        assertThat(use(Set.of())).isEqualTo(new Use(false, 0, 0, null, null, null));
         // Another program on the GPU is no request.
-        assertThat(use(Set.of(0))).isEqualTo(new Use(false, 0, 0, 0, 1));
+        assertThat(use(Set.of(0))).isEqualTo(new Use(false, 0, 0, 0, 1, null));
         answers.put("/metrics", new Answer(200, idle + 12_000));
-        assertThat(use(Set.of())).isEqualTo(new Use(false, 0, 0, 100, 0));
+        assertThat(use(Set.of())).isEqualTo(new Use(false, 0, 0, 100, 0, null));
         answers.put("/metrics", new Answer(200, idle + 10));
         assertThat(use(Set.of()).tokensPerSecond())
                 .as("the server has restarted")
@@ -135,12 +161,111 @@ class ModelWatchTest {
     @Test
     void newTimeAtWhichOllamaUnloadsTheModelIsUse() throws InterruptedException {
         start(7, "ollama serve");
-        String loaded = EngineApiTest.recorded("ollama-0.1.33-ps.json");
+        String loaded = EngineApiTest.recorded("ollama-0.1.38-ps.json");
         answers.put("/api/ps", new Answer(200, loaded));
         use(Set.of());
         assertThat(use(Set.of()).quietMinutes()).isEqualTo(1);
         answers.put("/api/ps", new Answer(200, loaded.replace("14:38", "14:41")));
         assertThat(use(Set.of()).quietMinutes()).isEqualTo(0);
+    }
+
+    @Test
+    void serverThatHangsKeepsItsNameAndItsTimeWithoutRequests() throws InterruptedException {
+        start(7, "vllm serve /models/local");
+        answers.put("/metrics", new Answer(200, IDLE + 500));
+        use(Set.of());
+        answers.clear();
+        assertThat(look(gpu(0, 7)))
+                .extracting(ServedModel::name, ServedModel::use)
+                .containsExactly(tuple("qwen3", new Use(false, null, null, null, 1, null)));
+        // The driver lists no processes for a moment.
+        look(gpu(0));
+        answers.put("/metrics", new Answer(200, IDLE + 500));
+        assertThat(use(Set.of()).quietMinutes()).isEqualTo(3);
+    }
+
+    @Test
+    void embeddingsAreUseAlthoughTheyGenerateNoToken() throws InterruptedException {
+        start(7, "vllm serve bge");
+        answers.put("/metrics", new Answer(200, IDLE + "0\nvllm:prompt_tokens_total 10"));
+        use(Set.of());
+        assertThat(use(Set.of()).quietMinutes()).isEqualTo(1);
+        answers.put("/metrics", new Answer(200, IDLE + "0\nvllm:prompt_tokens_total 20"));
+        assertThat(use(Set.of()).quietMinutes()).isEqualTo(0);
+    }
+
+    @Test
+    void processorTimeOfSglangIsNoUse() throws InterruptedException {
+        start(7, "sglang serve glm");
+        use(Set.of());
+        ticks += 6_000;
+        assertThat(use(Set.of()).quietMinutes()).isEqualTo(1);
+    }
+
+    /** Between the recordings, the server made 111 steps for 2 requests, and its counter of tokens stayed 0. */
+    @Test
+    void llamaCppHasASpeedBeforeItsRequestsEnd() throws InterruptedException {
+        start(7, "llama-server");
+        answer("/props", "llama-cpp-b9222/props.json");
+        answer("/metrics", "llama-cpp-b9222/metrics-1.txt");
+        watch.look(List.of(gpu(0, 7)), Set.of(), 0);
+        answer("/metrics", "llama-cpp-b9222/metrics-2.txt");
+        assertThat(watch.look(
+                                List.of(gpu(0, 7)),
+                                Set.of(),
+                                Duration.ofSeconds(2).toNanos())
+                        .getFirst()
+                        .use())
+                .isEqualTo(new Use(false, 2, 1, 111, 0, null));
+    }
+
+    @Test
+    void refusedRequestIsRepeatedAfterAnHour() throws InterruptedException {
+        start(7, "llama-server -m gemma.gguf");
+        answers.put("/props", new Answer(401, ""));
+        while (minutes < 60) {
+            assertThat(look(gpu(0, 7)).getFirst().access().needsKey()).isTrue();
+        }
+        assertThat(requested).hasSize(1);
+        look(gpu(0, 7));
+        assertThat(requested).hasSize(2);
+    }
+
+    @Test
+    void routerDecidesWhetherItsServersNeedAKey() throws InterruptedException {
+        servers.put(
+                7L,
+                server(
+                        "llama-server --alias tiny",
+                        8_000,
+                        Optional.of(server("llama-server", ROUTER, Optional.empty()))));
+        answer("/props", "llama-cpp-b9222/props.json");
+        assertThat(look(gpu(0, 7)).getFirst().access().needsKey()).isNull();
+        answers.put("router/props", new Answer(401, ""));
+        assertThat(look(gpu(0, 7)).getFirst().access().needsKey()).isTrue();
+    }
+
+    @Test
+    void eachModelOfOllamaHasItsOwnMemory() throws InterruptedException {
+        start(7, "ollama serve");
+        answer("/api/ps", "ollama-2026-ps.json");
+        assertThat(look(gpu(0, 7)))
+                .extracting(model -> model.placement().memoryMiB())
+                .containsExactly(44, 29_564);
+    }
+
+    /** The server has a GPU with 200 W, and half of a GPU with 200 W: 5 Wh in a minute. */
+    @Test
+    void energyOfTokensIncludesTheTimeWithoutRequestsOfTheLastDay() throws InterruptedException {
+        start(7, "vllm serve qwen");
+        Gpu[] gpus = {drawing(200, gpu(0, 7)), drawing(200, gpu(1, 7, 9))};
+        answers.put("/metrics", new Answer(200, IDLE + 0));
+        assertThat(look(gpus).getFirst().use().wattHours()).isNull();
+        answers.put("/metrics", new Answer(200, IDLE + 10_000));
+        assertThat(look(gpus).getFirst().use().wattHours()).isEqualTo(500);
+        assertThat(look(gpus).getFirst().use().wattHours()).isEqualTo(1_000);
+        minutes = 24 * 60;
+        assertThat(look(gpus).getFirst().use().wattHours()).isNull();
     }
 
     /** A server that does not listen yet is searched again after a minute. */

@@ -1,10 +1,10 @@
 package org.corelink.feature.model;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.corelink.api.Route;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
+import org.corelink.history.readings.EnergyPrice;
 import org.corelink.node.usage.ServedModel;
 import org.corelink.node.usage.ServedModel.Access;
 import org.corelink.node.usage.ServedModel.Engine;
@@ -19,8 +19,8 @@ public final class SampleModels {
             "llama3.3:70b",
             Engine.OLLAMA,
             new Access(Reach.NETWORK, 11_434, false, false),
-            new Placement(List.of(0), 31_000, 38, 4_711, 4_712),
-            new Use(false, 3, 0, 212, 0));
+            new Placement(List.of(0), 31_000, 38, 4_711, List.of(4_712L)),
+            new Use(false, 3, 0, 212, 0, 1_400));
 
     private SampleModels() {}
 
@@ -35,10 +35,8 @@ public final class SampleModels {
     }
 
     public static List<Route> routes() {
-        ModelLine line = new ModelLine(LLAMA, Views.node("3fa2", 97), "anna", "38 % of it runs on the CPU.", "Open.");
-        return Stream.concat(
-                        Stream.of(Route.json("/api/v1/models", call -> call.answer(ModelJson.of(List.of(line))))),
-                        Models.ROUTES.stream().filter(route -> !route.path().endsWith("models")))
-                .toList();
+        ModelLine line = new ModelLine(
+                LLAMA, Views.node("3fa2", 97), "anna", "38 % of it runs on the CPU.", new EnergyPrice(0.3, "EUR"));
+        return Models.routes(_ -> List.of(line));
     }
 }

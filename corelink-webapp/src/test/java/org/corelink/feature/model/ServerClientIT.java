@@ -4,15 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.corelink.feature.model.EngineApi.Answer;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +26,6 @@ import org.junit.jupiter.api.Test;
 class ServerClientIT {
     private static final byte[] MEGABYTE = new byte[1 << 20];
 
-    private final ServerClient client = new ServerClient();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final CountDownLatch end = new CountDownLatch(1);
     private HttpServer server;
@@ -37,13 +40,12 @@ class ServerClientIT {
     @AfterEach
     void stop() {
         end.countDown();
-        client.close();
         server.stop(0);
         threads.shutdownNow();
     }
 
     private Optional<Answer> get(String path) throws InterruptedException {
-        return client.get(server.getAddress(), path);
+        return ServerClient.get(server.getAddress(), path);
     }
 
     @Test
@@ -99,12 +101,30 @@ class ServerClientIT {
         assertThat(broken.await(20, TimeUnit.SECONDS)).isTrue();
     }
 
+    /** An open connection occupies a thread of llama.cpp. */
+    @Test
+    void requestIsAGetAndItsConnectionIsClosed() throws Exception {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Future<Optional<Answer>> answer = threads.submit(() ->
+                    ServerClient.get(new InetSocketAddress(socket.getInetAddress(), socket.getLocalPort()), "/props"));
+            try (Socket connection = socket.accept()) {
+                connection.setSoTimeout(20_000);
+                BufferedReader in = new BufferedReader(new InputStreamReader(connection.getInputStream(), UTF_8));
+                assertThat(in.lines().takeWhile(line -> !line.isEmpty()).toList())
+                        .startsWith("GET /props HTTP/1.1");
+                connection.getOutputStream().write("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n{}".getBytes(UTF_8));
+                assertThat(answer.get()).contains(new Answer(200, "{}"));
+                assertThat(in.read()).isEqualTo(-1);
+            }
+        }
+    }
+
     @Test
     void closedPortIsUnknown() throws Exception {
         InetSocketAddress closed;
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             closed = new InetSocketAddress(socket.getInetAddress(), socket.getLocalPort());
         }
-        assertThat(client.get(closed, "/props")).isEmpty();
+        assertThat(ServerClient.get(closed, "/props")).isEmpty();
     }
 }

@@ -41,8 +41,7 @@ class ServerSearchIT {
                         Integer.toString(port))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
-        try (BufferedReader out = new BufferedReader(new InputStreamReader(server.getInputStream(), UTF_8));
-                ServerClient client = new ServerClient()) {
+        try (BufferedReader out = new BufferedReader(new InputStreamReader(server.getInputStream(), UTF_8))) {
             assertThat(out.readLine()).isEqualTo("ready");
             long child = server.children().findFirst().orElseThrow().pid();
             ModelServer found = search.find(child).orElseThrow();
@@ -50,9 +49,11 @@ class ServerSearchIT {
             assertThat(found.access()).isEqualTo(new Access(Reach.NODE, port, false, null));
             assertThat(found.command().engine()).isEqualTo(Engine.LLAMA_CPP);
             ServerReport report = EngineApi.ask(
-                    found.command(), path -> client.get(found.socket().orElseThrow(), path));
+                            found.command(),
+                            path -> ServerClient.get(found.socket().orElseThrow(), path))
+                    .orElseThrow();
             assertThat(report.needsKey()).isFalse();
-            assertThat(report.models()).extracting(Loaded::name).isEqualTo(List.of("gemma-12b"));
+            assertThat(report.models()).extracting(Loaded::name).isEqualTo(List.of("tiny-random"));
         } finally {
             server.descendants().forEach(ProcessHandle::destroyForcibly);
             server.destroyForcibly();

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.corelink.node.HostReading;
 import org.corelink.node.Section;
 import org.corelink.node.usage.ServedModel.Access;
@@ -20,15 +21,15 @@ class ServedModelTest {
             "qwen3-32b",
             Engine.VLLM,
             new Access(Reach.NETWORK, 8_000, false, false),
-            new Placement(List.of(0, 1), 120_000, null, 4_711, 4_712),
-            new Use(false, 3, 0, 212, 0));
+            new Placement(List.of(0, 1), 120_000, null, 4_711, List.of(4_712L, 4_713L)),
+            new Use(false, 3, 0, 212, 0, 1_400));
 
     private static final ServedModel UNKNOWN = new ServedModel(
             "",
             Engine.OTHER,
             new Access(Reach.UNKNOWN, 0, true, null),
-            new Placement(List.of(), null, null, 0, 0),
-            new Use(true, null, null, null, null));
+            new Placement(List.of(), null, null, 0, List.of(0L)),
+            new Use(true, null, null, null, null, null));
 
     private static List<ServedModel> sent(List<ServedModel> models) {
         return HostReading.UNKNOWN
@@ -50,10 +51,16 @@ class ServedModelTest {
                 "日".repeat(80),
                 Engine.VLLM,
                 QWEN.access(),
-                new Placement(IntStream.range(0, 16).boxed().toList(), 1, 1, 1, 1),
+                new Placement(
+                        IntStream.range(0, 16).boxed().toList(),
+                        1,
+                        1,
+                        1,
+                        LongStream.range(0, 99).boxed().toList()),
                 QWEN.use());
         List<ServedModel> sent = sent(Collections.nCopies(9, longest));
         assertThat(sent).hasSize(ServedModel.MOST).extracting(ServedModel::name).containsOnly("日".repeat(20));
+        assertThat(sent(List.of(longest)).getFirst().placement().workers()).hasSizeGreaterThan(16);
     }
 
     /** A newer version has appended two bytes to the model, and has another engine. */
@@ -81,9 +88,13 @@ class ServedModelTest {
     }
 
     @Test
-    void addressHasTheNameOfTheNodeUnlessItListensOnLoopback() {
-        assertThat(QWEN.access().address("ws3")).isEqualTo("http://ws3:8000/v1");
-        assertThat(new Access(Reach.NODE, 8_443, true, null).address("ws3")).isEqualTo("https://localhost:8443/v1");
-        assertThat(UNKNOWN.access().address("ws3")).isEmpty();
+    void modelWithoutEnergyAndFurtherWorkersIsRead() {
+        byte[] sent = ServedModel.SECTION.writer().apply(List.of(QWEN));
+        byte[] shorter = Arrays.copyOf(sent, sent.length - 9);
+        shorter[0] = (byte) (shorter.length - 1);
+        assertThat(ServedModel.SECTION.reader().apply(shorter)).singleElement().satisfies(model -> {
+            assertThat(model.placement().workers()).containsExactly(4_712L);
+            assertThat(model.use()).isEqualTo(new Use(false, 3, 0, 212, 0, null));
+        });
     }
 }
