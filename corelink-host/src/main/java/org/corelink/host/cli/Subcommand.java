@@ -87,8 +87,10 @@ enum Subcommand {
 
     /** Commands and their meaning. */
     private static final List<List<String>> EXAMPLES = List.of(
+            List.of("--serve --port 8443", "the console without Docker, until Ctrl-C"),
+            List.of("--nodes --search 'memfree>20GiB'", "the GPUs with that much free memory"),
             List.of("--run 2 -- python train.py", "a program on two free GPUs"),
-            List.of("--start --help", "the options of a command"));
+            List.of("--start --help", "the options of a command; /etc/corelink.conf can set them"));
 
     private final String option;
     private final Group group;
@@ -173,7 +175,6 @@ enum Subcommand {
     static List<String> overview(String program) {
         List<String> lines = new ArrayList<>(List.of(
                 "Usage: " + program + " COMMAND [OPTIONS]",
-                "",
                 "CoreLink shows all nodes and GPUs of the LAN on every host."));
         for (Group group : Group.values()) {
             lines.add("");
@@ -192,7 +193,6 @@ enum Subcommand {
         EXAMPLES.forEach(example -> lines.add("  " + program + " " + example.getFirst()
                 + " ".repeat(width - example.getFirst().length() + 3) + example.getLast()));
         lines.add("");
-        lines.add("Options can be set permanently in /etc/corelink.conf: " + program + " --config");
         lines.add("Exit codes:");
         lines.add(Arrays.stream(ExitCode.values())
                 .map(code -> code.number() + " " + code.meaning())

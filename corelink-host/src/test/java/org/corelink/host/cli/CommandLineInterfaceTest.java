@@ -40,7 +40,8 @@ class CommandLineInterfaceTest {
     void helpIsOnePageOfCommandsInGroups() {
         assertThat(run("--help")).isEqualTo(ExitCode.DONE);
         assertThat(terminal.allResults())
-                .contains("Usage: ./corelink COMMAND", "Seal the cluster:", "Examples:", "  ./corelink --start");
+                .contains("Usage: ./corelink COMMAND", "Seal the cluster:", "Examples:", "  ./corelink --start")
+                .contains("  ./corelink --serve ", "  ./corelink --nodes ", "/etc/corelink.conf");
         assertThat(Arrays.stream(Subcommand.values()).map(Subcommand::option))
                 .allSatisfy(command ->
                         assertThat(terminal.results).anyMatch(line -> line.startsWith("  " + command + " ")));
