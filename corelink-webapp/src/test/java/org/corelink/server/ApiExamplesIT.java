@@ -1,6 +1,7 @@
 package org.corelink.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.corelink.testing.Eventually.eventually;
 
 import java.io.IOException;
@@ -9,10 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.corelink.auth.TokenFile;
+import org.corelink.shared.PrivateFile;
 import org.jboss.arquillian.junit5.container.annotation.ArquillianTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the manual's examples for programs, with another node, account and data folder. */
 @ArquillianTest
@@ -22,6 +28,8 @@ class ApiExamplesIT {
 
     /** What curl exits with when a stream has not ended in its time. */
     private static final int TIMED_OUT = 28;
+
+    private static final String TOKEN = "0123456789abcdef".repeat(4);
 
     @TempDir
     Path folder;
@@ -82,5 +90,86 @@ class ApiExamplesIT {
         } finally {
             Files.delete(tokens());
         }
+    }
+
+    @Test
+    void lineForLoginsPrintsTheFreeGpusInATerminalOnly() throws Exception {
+        String profile = block("[ ! -t 1 ]")
+                .replace("/etc/corelink.curl", "corelink.curl")
+                // A busy machine may need longer.
+                .replace("-fsm 2 ", "-fsm 60 ");
+        Files.writeString(folder.resolve("corelink.sh"), profile);
+        String login = "script --quiet --command 'sh corelink.sh' /dev/null </dev/null";
+        withToken(() -> {
+            assertThat(shell(login)).matches("\\d+ of [1-9]\\d* GPUs are free\r\n");
+            assertThat(shell("sh corelink.sh")).isEmpty();
+            Files.writeString(tokens(), "f".repeat(64) + "\n");
+            eventually(() -> assertThat(shell(login)).as("the token is revoked").isEmpty());
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        rest:      | value_json\\.(\\w+)
+        - Cluster: | field: (\\w+)
+        """)
+    void widgetsNameNumbersOfTheAnswer(String firstLine, String field) throws Exception {
+        String widget = block(firstLine);
+        List<String> fields = groups(field, widget);
+        String request = "curl --silent --fail --cacert corelink-ca.pem --header Accept: --header '%s' %s"
+                .formatted(
+                        groups("(Authorization: .*)", widget).getFirst(),
+                        groups("(?:resource|url): (.*)", widget).getFirst());
+        withToken(() -> {
+            for (String name : fields) {
+                assertThat(shell(request + " | jq -r '." + name + " | type'")).isEqualTo("number\n");
+            }
+        });
+    }
+
+    private static List<String> groups(String pattern, String text) {
+        List<String> found = Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(match -> match.group(1))
+                .toList();
+        assertThat(found).as(pattern).isNotEmpty();
+        return found;
+    }
+
+    /** A block of api.md, for this console. */
+    private static String block(String start) throws IOException {
+        List<String> lines = Files.readAllLines(PAGES.getFirst()).stream()
+                .dropWhile(line -> !line.startsWith("    " + start))
+                .takeWhile(line -> !line.isEmpty())
+                .toList();
+        assertThat(lines).as(start).isNotEmpty();
+        return String.join("\n", lines)
+                .replace("https://ws1:8443/", TestConsole.address().toString())
+                .replace("Bearer TOKEN", "Bearer " + TOKEN)
+                .replace("/etc/ssl/", "");
+    }
+
+    /** Runs checks with the CA and the settings of curl in the folder, while the console accepts {@link #TOKEN}. */
+    private void withToken(ThrowingCallable checks) throws IOException, InterruptedException {
+        shell("curl --silent --insecure --output corelink-ca.pem " + TestConsole.address() + "ca.pem");
+        Files.writeString(folder.resolve("corelink.curl"), block("url = ") + "\n");
+        PrivateFile.replace(tokens(), (TOKEN + "\n").getBytes(StandardCharsets.UTF_8));
+        try {
+            eventually(() -> assertThat(shell("curl --silent -K corelink.curl")).contains("gpuCount"));
+            assertThatCode(checks).doesNotThrowAnyException();
+        } finally {
+            Files.delete(tokens());
+        }
+    }
+
+    private String shell(String script) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder("bash", "-c", script)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        process.waitFor();
+        return output;
     }
 }
