@@ -1,24 +1,22 @@
 # CoreLink in a container. Built by `corelink --build` from the folder that CoreLink is installed to; needs no network
-# beyond the base image.
+# beyond the base image. The images of a release have the same files and variables: see image.sh.
 ARG BASE_IMAGE=ubuntu:24.04
 FROM ${BASE_IMAGE}
 
 COPY runtime /opt/corelink/runtime
 COPY war /opt/corelink/war
 COPY lib /opt/corelink/lib
-COPY docker/entrypoint docker/pam-process docker/healthcheck docker/api-token /opt/corelink/
+COPY bin /opt/corelink/bin
+COPY docker/entrypoint docker/serve docker/pam-process docker/healthcheck docker/api-token docker/prepare /opt/corelink/
 
-# Accounts are the host's, and so are the rules of PAM with all that they include and go by; its /etc is mounted as a folder.
-# The host's data folder of this node is mounted below /data.
-RUN rm -rf /etc/pam.d /etc/security \
-    && for file in passwd group shadow gshadow nologin login.defs pam.d security; do ln -sf /host/etc/$file /etc/$file; done \
-    && mkdir -p /host/etc /certificates /data \
-    && chmod 1777 /data
+RUN /opt/corelink/prepare /
 
 # The driver's library and nvidia-smi, nothing for computing.
 # CoreLink needs no CUDA, so every driver is sufficient, whatever the base image requires.
+# The home folders of the host's accounts do not exist here.
 ENV NVIDIA_DRIVER_CAPABILITIES=utility \
     NVIDIA_DISABLE_REQUIRE=1 \
+    HOME=/tmp \
     CORELINK_WEBAPP=/opt/corelink/war \
     CORELINK_CERTIFICATE=/certificates/current/node.crt \
     CORELINK_PRIVATE_KEY=/certificates/current/node.key \

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Builds a release: archives, their SHA-256, Debian packages and the installer. To be sourced, after prerequisites.sh.
+# Builds a release: archives, their SHA-256, Debian packages, container images and the installer. To be sourced, after prerequisites.sh.
 #
 # Two builds in different folders must be equal byte for byte, so that anyone can check that an archive comes from the published
 # sources. This needs the same versions of the JDK, Maven and gzip. The class caches differ in each run, so lib/rehearse creates
@@ -10,11 +10,15 @@
 
 readonly ARCHITECTURES=(x64 aarch64)
 
+# shellcheck source=corelink-host/src/main/sh/image.sh
+source "${BASH_SOURCE[0]%/*}/image.sh"
+
 # release ROOT: writes the release to ROOT/target/release.
 release() (
     local root=$1 work file
     need_command dpkg dpkg-deb
     need_modules "$(other_architecture)"
+    need_image_packages "$root"
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
     # The copies have no .git, which the version depends on.
@@ -63,6 +67,7 @@ release_build() {
     for architecture in "${ARCHITECTURES[@]}"; do
         debian_package "$sources" "$2" "$version" "$package" "$architecture" >"$log" 2>&1 || release_failed "$log"
     done
+    images "$sources" "$2" "$version"
 }
 
 # other_architecture: prints the one that this host does not have.
@@ -145,13 +150,21 @@ noted() {
 # archive FOLDER FILE: the archive, and its SHA-256 beside it.
 archive() {
     pack "$1" "$2"
-    (cd "${2%/*}" && sha256sum "${2##*/}" >"${2##*/}.sha256")
+    write_hash "$2"
 }
 
-# pack FOLDER ARCHIVE: the archive only depends on names and contents, not on user, host and time.
+write_hash() {
+    (cd "${1%/*}" && sha256sum "${1##*/}" >"${1##*/}.sha256")
+}
+
+# pack FOLDER ARCHIVE
 pack() {
-    tar -C "${1%/*}" --create --format=gnu --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner \
-        --mode=u=rwX,go=rX --hard-dereference "${1##*/}" | gzip -9 --no-name >"$2"
+    reproducible_tar -C "${1%/*}" --mode=u=rwX,go=rX "${1##*/}" | gzip -9 --no-name >"$2"
+}
+
+# reproducible_tar ARGUMENT...: prints an archive that only depends on names and contents, not on user, host and time.
+reproducible_tar() {
+    tar --create --format=gnu --sort=name --mtime="@$SOURCE_DATE_EPOCH" --owner=0 --group=0 --numeric-owner --hard-dereference "$@"
 }
 
 # installer SOURCES RELEASE VERSION: writes get-corelink.sh for the archives in the folder RELEASE.
@@ -167,8 +180,8 @@ installer() {
 # debian_package SOURCES FOLDER VERSION PACKAGE-VERSION ARCHITECTURE: packs the files of the archive, and links where the system
 # looks for them. dpkg replaces and restores all of them, whatever fails.
 debian_package() {
-    local tree=$2/deb scripts=$1/corelink-host/src/main/release/deb home=/opt/corelink link size architecture=amd64
-    [[ $5 == x64 ]] || architecture=arm64
+    local tree=$2/deb scripts=$1/corelink-host/src/main/release/deb home=/opt/corelink link size architecture
+    architecture=$(debian_architecture "$5")
     rm -rf "$tree"
     mkdir -p "$tree"/{DEBIAN,opt,usr/bin,usr/lib/systemd/system,usr/share/{man/man1,bash-completion/completions,doc/corelink}}
     tar -xzf "$2/release/corelink-$3-linux-$5.tar.gz" -C "$tree/opt" --same-permissions
@@ -206,13 +219,13 @@ first_difference() {
 entries() {
     local folder
     case "$1" in
-        *.tar.gz) tar --list --verbose --full-time --numeric-owner -f "$1" ;;
+        *.tar | *.tar.gz) tar --list --verbose --full-time --numeric-owner -f "$1" ;;
         *.deb) dpkg-deb --info "$1" && dpkg-deb --contents "$1" ;;
         *) sha256sum <"$1" && return ;;
     esac
     folder=$(mktemp -d)
     case "$1" in
-        *.tar.gz) tar -xzf "$1" -C "$folder" ;;
+        *.tar | *.tar.gz) tar -xf "$1" -C "$folder" ;;
         *) dpkg-deb --raw-extract "$1" "$folder" ;;
     esac
     (cd "$folder" && find . -type f -print0 | LC_ALL=C sort -z | xargs -0 sha256sum)

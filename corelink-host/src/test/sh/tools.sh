@@ -6,7 +6,7 @@ need_test_tools() {
     local missing=() pair
     for pair in ip:iproute2 iptables:iptables openssl:openssl ps:procps curl:curl wget:wget useradd:passwd \
         unshare:util-linux shellcheck:shellcheck gcc:gcc setpriv:util-linux tmux:tmux chromium:chromium chromedriver:chromium-driver \
-        certutil:libnss3-tools systemd-analyze:systemd git:git bindfs:bindfs; do
+        certutil:libnss3-tools systemd-analyze:systemd git:git bindfs:bindfs jq:jq; do
         command -v "${pair%%:*}" >/dev/null || missing+=("${pair##*:}")
     done
     # The headers are only recommended by gcc.
@@ -62,6 +62,16 @@ need_reverse_proxies() {
 need_victoria_metrics() {
     local folder=corelink-webapp/target/victoria-metrics
     [[ -x $ROOT/$folder/usr/bin/vmagent ]] || unpack "$folder" victoria-metrics
+}
+
+# For ImageIT and AnsibleIT.
+need_deployment_tools() {
+    need_command podman podman
+    need_command skopeo skopeo
+    need_command docker-compose docker-compose
+    need_command qemu-user-static qemu-aarch64-static
+    need_command ansible-core ansible-playbook
+    [[ -d /usr/lib/python3/dist-packages/apt ]] || install_packages "What Ansible needs for packages" python3-apt
 }
 
 # For SlurmIT. Debian's scripts would name the programs.

@@ -30,7 +30,7 @@ import org.corelink.shared.StartException;
 import org.corelink.tls.SiteCertificate;
 import picocli.CommandLine.Mixin;
 
-/** {@code --start}: checks this host, builds the image, starts the container, and waits until the console answers. */
+/** {@code --start}: checks this host, provides the image, starts the container, and waits until the console answers. */
 final class StartCommand extends HostCommand {
     @Mixin
     private final ContainerOptions container = new ContainerOptions();
@@ -59,11 +59,8 @@ final class StartCommand extends HostCommand {
         // Before the build, which takes minutes.
         CertificateStore store = context.announcedStore();
         Optional<ImageBuild> build = image.build(context);
-        if (build.isEmpty()) {
+        if (build.isEmpty() || !provideImage(context, build.get())) {
             return ExitCode.FAILED;
-        }
-        if (!docker.hasImage(build.get())) {
-            BuildCommand.build(context, build.get());
         }
         HostNames names = context.names();
         renew(context, store, names);
@@ -86,6 +83,28 @@ final class StartCommand extends HostCommand {
         console.saveIfAsked(this, context);
         terminal.print("Sign in with an account of this host. To stop CoreLink: corelink --stop");
         return ExitCode.DONE;
+    }
+
+    /** Uses the loaded image of this release unless a base is chosen, or builds one. False, with a message, if it cannot run. */
+    private static boolean provideImage(CommandContext context, ImageBuild build)
+            throws DockerException, IOException, InterruptedException {
+        Docker docker = context.docker();
+        Optional<String> loaded =
+                build.base().equals(ImageBuild.DEFAULT_BASE) ? docker.releasedFor(build.image()) : Optional.empty();
+        if (loaded.isEmpty()) {
+            if (!docker.hasImage(build)) {
+                BuildCommand.build(context, build);
+            }
+        } else if (loaded.get().equals(ImageBuild.architecture())) {
+            context.terminal().printProgress("Using the loaded image " + build.image());
+        } else {
+            context.terminal()
+                    .printError("The loaded image " + build.image() + " is for " + loaded.get() + ", but this host is "
+                            + ImageBuild.architecture() + ". Load the other image of the release, or build one:"
+                            + " corelink --build");
+            return false;
+        }
+        return true;
     }
 
     /** The data folder, with the files from the volume of an earlier release. */

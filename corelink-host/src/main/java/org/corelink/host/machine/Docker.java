@@ -81,6 +81,16 @@ public final class Docker {
         return List.of(digest + " " + build.base(), digest + " " + plain).contains(result.text());
     }
 
+    /** The architecture of an image that was loaded from a release. Empty if it was built here, or cannot be read. */
+    public Optional<String> releasedFor(String image) throws InterruptedException {
+        String format = "{{index .Config.Labels \"" + ImageLabels.CONTENT + "\"}} {{.Architecture}}";
+        ProgramResult result = run(QUERY_TIME, "image", "inspect", "--format", format, image);
+        String prefix = ImageLabels.RELEASE + " ";
+        return Optional.of(result.text())
+                .filter(text -> result.isSuccess() && text.startsWith(prefix))
+                .map(text -> text.substring(prefix.length()));
+    }
+
     /**
      * Whether this host has an image with that name.
      *

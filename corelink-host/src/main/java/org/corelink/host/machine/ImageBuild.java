@@ -36,6 +36,11 @@ public record ImageBuild(String image, ImageContent content, String base, String
                 : Optional.empty();
     }
 
+    /** The processor of this host, as images name it. */
+    public static String architecture() {
+        return System.getProperty("os.arch").replace("aarch64", "arm64");
+    }
+
     /** Name and tag for a version. A tag cannot have the plus sign of versions between releases. */
     public static String imageOf(String version) {
         return "corelink:" + version.replace('+', '-');
@@ -69,10 +74,10 @@ public record ImageBuild(String image, ImageContent content, String base, String
     /**
      * The files for an image: the folder of the installed application, which has a Dockerfile.
      *
-     * @param folder has {@code docker/}, {@code lib/}, {@code war/} and {@code runtime/}
+     * @param folder has {@code docker/}, {@code bin/}, {@code lib/}, {@code war/} and {@code runtime/}
      */
     public record ImageContent(Path folder) {
-        private static final List<String> PARTS = List.of("docker", "lib", "war", "runtime");
+        private static final List<String> PARTS = List.of("docker", "bin", "lib", "war", "runtime");
         private static final int BUFFER = 1 << 16;
         private static final int DIGEST_LENGTH = 32;
 
@@ -129,8 +134,11 @@ public record ImageBuild(String image, ImageContent content, String base, String
     static final class ImageLabels {
         static final String VERSION = "org.opencontainers.image.version";
 
-        /** The {@link ImageContent#digest()}. */
+        /** The {@link ImageContent#digest()}, or {@link #RELEASE}. */
         static final String CONTENT = "org.corelink.content";
+
+        /** The content of an image that {@code ./verify --release} has made. */
+        static final String RELEASE = "release";
 
         static final String BASE = "org.opencontainers.image.base.name";
 

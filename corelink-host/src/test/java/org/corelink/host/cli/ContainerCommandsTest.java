@@ -42,7 +42,7 @@ class ContainerCommandsTest {
 
     @BeforeEach
     void install() throws Exception {
-        for (String part : List.of("docker", "lib", "war", "runtime")) {
+        for (String part : List.of("docker", "bin", "lib", "war", "runtime")) {
             Files.createDirectories(application.resolve(part));
         }
         runner.answer("docker", "")
@@ -62,6 +62,31 @@ class ContainerCommandsTest {
                         .contains("--env CORELINK_PORT=8443", "source=" + home.resolve(".corelink/nodes/alpha") + ",")
                         .doesNotContain("--gpus"));
         assertThat(terminal.allResults()).contains("https://alpha:8443/", "CA SHA-256", "corelink --stop");
+    }
+
+    @Test
+    void startUsesTheLoadedImageOfTheRelease() {
+        runner.answer("docker image inspect", "release " + ImageBuild.architecture());
+        assertThat(run("--start")).isEqualTo(ExitCode.DONE);
+        assertThat(runner.commandsOf("docker build")).isEmpty();
+        String image = ImageBuild.imageOf(Version.CURRENT);
+        assertThat(runner.commandsOf("docker run")).singleElement().asString().endsWith(" " + image);
+        assertThat(terminal.allProblems()).contains("Using the loaded image " + image);
+    }
+
+    @Test
+    void chosenBaseHasPriorityOverTheLoadedImage() {
+        runner.answer("docker image inspect", "release " + ImageBuild.architecture());
+        assertThat(run("--start", "--base-image", "debian:13")).isEqualTo(ExitCode.DONE);
+        assertThat(runner.commandsOf("docker build")).singleElement().asString().contains("BASE_IMAGE=debian:13");
+    }
+
+    @Test
+    void loadedImageOfAnotherProcessorDoesNotReplaceTheRunningContainer() {
+        runner.answer("docker image inspect", "release s390x");
+        assertThat(run("--start")).isEqualTo(ExitCode.FAILED);
+        assertThat(terminal.allProblems()).contains("is for s390x", "corelink --build");
+        assertThat(runner.commands).noneMatch(line -> line.matches("docker (build|run|container stop) .*"));
     }
 
     @Test

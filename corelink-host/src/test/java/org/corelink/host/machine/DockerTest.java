@@ -37,7 +37,7 @@ class DockerTest {
 
     @BeforeEach
     void install() throws Exception {
-        for (String part : List.of("docker", "lib", "war", "runtime")) {
+        for (String part : List.of("docker", "bin", "lib", "war", "runtime")) {
             Files.createDirectories(folder.resolve(part));
             Files.writeString(folder.resolve(part).resolve("file"), part);
         }

@@ -25,4 +25,16 @@ public final class DocumentedCommands {
                 .map(String::strip)
                 .toList();
     }
+
+    /** The rest of the block from the line that begins with {@code start}, with the indents of its own. */
+    public static String from(String page, String start) throws IOException {
+        List<String> lines = Files.readAllLines(PAGES.resolve(page)).stream()
+                .dropWhile(line -> !line.startsWith(INDENT + start))
+                .takeWhile(line -> line.startsWith(INDENT))
+                .toList();
+        if (lines.isEmpty()) {
+            throw new IllegalArgumentException("no line " + start + " in " + page);
+        }
+        return String.join("\n", lines).stripIndent();
+    }
 }

@@ -14,6 +14,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleaseScriptTest {
     private static final String SCRIPTS = "source src/main/sh/prerequisites.sh; source src/main/sh/release.sh; ";
 
+    /** A small package for each processor. The function {@code parts} makes small archives of a release. */
+    private static final String IMAGE_PARTS = """
+        set -eo pipefail; umask 022; PACKAGES=$PWD/packages
+        cp -r "$OLDPWD/../docker" .; mkdir -p "${IMAGE_LOCK%/*}" base/{DEBIAN,etc,usr/bin,usr/share/doc}
+        for name in amd64 arm64; do
+            mkdir -p packages/$name; echo $name >base/usr/bin/program; chmod 4755 base/usr/bin/program
+            printf '%s\\n' 'Package: base' 'Version: 1' "Architecture: $name" 'Maintainer: a' 'Description: b' >base/DEBIAN/control
+            dpkg-deb -Zgzip --root-owner-group --build base packages/$name/base.deb >/dev/null
+        done
+        (cd packages && sha256sum */*) >"$IMAGE_LOCK"
+        parts() {
+            mkdir -p $1/release $1/corelink/runtime; cp -r docker $1/corelink
+            for name in x64 aarch64; do
+                echo $name >$1/corelink/runtime/release; pack $1/corelink $1/release/corelink-1+a-linux-$name.tar.gz
+            done
+        }
+        """;
+
     @TempDir
     private Path folder;
 
@@ -133,6 +151,47 @@ class ReleaseScriptTest {
         for (String script : List.of("atmosphere.js", "uPlot")) {
             assertThat(bash("noted " + root + " " + script)).matches("\\d+\\.\\d+\\.\\d+\n0");
         }
+    }
+
+    @Test
+    void imagesAreEqualWheneverTheyAreMade() throws Exception {
+        assertThat(bash(IMAGE_PARTS + """
+            parts one; images . one 1+a
+            parts two; touch --date=2001-01-01 packages/*/*; TZ=Asia/Tokyo LC_ALL=C.UTF-8 images . two 1+a
+            cd one/release; sha256sum --check --quiet *.sha256
+            for file in *image*.tar; do echo "$file"; require_equal "$file" "../../two/release/$file"; done
+            """)).isEqualTo("""
+                corelink-1+a-image-aarch64.tar
+                corelink-1+a-image-oci.tar
+                corelink-1+a-image-x64.tar
+                0\
+                """);
+    }
+
+    @Test
+    void layoutLeadsFromItsTagToTheFilesOfEachProcessor() throws Exception {
+        assertThat(bash(IMAGE_PARTS + """
+            parts one; images . one 1+a; mkdir layout; cd layout; tar -xf ../one/release/*-oci.tar
+            jq -r '.manifests[].annotations[]' index.json
+            follow() { jq -r "$1"' | .digest | "blobs/" + sub(":"; "/")' "$2"; }
+            for manifest in $(follow '.manifests[]' "$(follow '.manifests[]' index.json)"); do
+                jq -r .architecture "$(follow .config "$manifest")"
+                for layer in $(follow '.layers[]' "$manifest"); do tar -xzf "$layer"; done
+                cat usr/bin/program opt/corelink/runtime/release
+                stat -c '%a %n' usr/bin/program data opt/corelink/entrypoint
+            done
+            """).lines())
+                .containsSequence("1-a", "amd64", "amd64", "x64", "755 usr/bin/program", "1777 data")
+                .containsSequence("755 opt/corelink/entrypoint", "arm64", "arm64", "aarch64")
+                .endsWith("0");
+    }
+
+    @Test
+    void packageWithAnotherHashIsNamed() throws Exception {
+        assertThat(bash(IMAGE_PARTS + """
+            changed_packages "$IMAGE_LOCK"; echo then
+            echo >>packages/amd64/base.deb; rm packages/arm64/base.deb; changed_packages "$IMAGE_LOCK"
+            """)).isEqualTo("then\namd64/base.deb\narm64/base.deb\n0");
     }
 
     /** The folder corelink-1 below another, with files that are made in the order given. */

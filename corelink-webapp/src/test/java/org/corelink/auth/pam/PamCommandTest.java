@@ -30,10 +30,11 @@ class PamCommandTest {
     /** Linux-PAM looks for what a file includes in /etc/pam.d alone. */
     @Test
     void containerFollowsTheRulesOfItsHost() throws IOException {
-        assertThat(Files.readString(Path.of("..", "docker", "Dockerfile")))
+        assertThat(Files.readString(Path.of("..", "docker", "Dockerfile"))).contains("RUN /opt/corelink/prepare /\n");
+        assertThat(Files.readString(Path.of("..", "docker", "prepare")))
                 .contains(
-                        "rm -rf /etc/pam.d /etc/security",
+                        "rm -rf etc/pam.d etc/security",
                         "for file in passwd group shadow gshadow nologin login.defs pam.d security; do ln -sf"
-                                + " /host/etc/$file /etc/$file");
+                                + " /host/etc/$file etc/$file");
     }
 }
