@@ -34,8 +34,19 @@ final class LanOfNodes implements AutoCloseable {
 
     /** A node on the LAN, whose only cable is {@code eth0}; tells its address. */
     String add(String name, int number) throws IOException {
+        add(namespace(name));
+        return connect(name, number);
+    }
+
+    /** The same for a node that has a network namespace already, that of {@code process}. */
+    String attach(String name, int number, long process) throws IOException {
+        ip("netns", "attach", namespace(name), Long.toString(process));
+        namespaces.add(namespace(name));
+        return connect(name, number);
+    }
+
+    private String connect(String name, int number) throws IOException {
         String namespace = namespace(name);
-        add(namespace);
         ip("-n", namespace, "link", "set", "lo", "up");
         ip("-n", BRIDGE, "link", "add", name, "type", "veth", "peer", "name", "eth0", "netns", namespace);
         ip("-n", BRIDGE, "link", "set", name, "master", "bridge", "up");
