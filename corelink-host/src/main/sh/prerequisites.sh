@@ -157,7 +157,7 @@ need_jdk() {
     find_jdk || end "$PREREQUISITE_MISSING" "A JDK $JDK_VERSION was installed but is not found. $JDK_ADVICE"
 }
 
-# need_modules ARCHITECTURE: sets MODULES to the modules of a JDK for another architecture, from which jlink makes a runtime.
+# need_modules ARCHITECTURE: sets JMODS to the modules of a JDK for another architecture, from which jlink makes a runtime.
 need_modules() {
     find_modules "$1" && return
     say "The modules of a JDK $JDK_VERSION for $1 are missing"

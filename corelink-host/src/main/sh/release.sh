@@ -80,7 +80,7 @@ convert() {
     local folder=$2 library=com/sun/jna/linux-${3/x64/x86-64}/libjnidispatch.so version
     version=$(java_version "$folder")
     rm -r "$folder/runtime"
-    "$JDK/bin/jlink" "@$1/corelink-host/src/main/jlink/options" --module-path "$MODULES" --output "$folder/runtime"
+    "$JDK/bin/jlink" "@$1/corelink-host/src/main/jlink/options" --module-path "$JMODS" --output "$folder/runtime"
     (cd "$folder/lib/native" && "$JDK/bin/jar" -xf ../../war/WEB-INF/lib/jna-*.jar "$library" && mv "$library" . && rm -r com)
     sed -i "/openjdk@$version/,/purl/s/$version/$(java_version "$folder")/" "$folder/sbom.json"
 }

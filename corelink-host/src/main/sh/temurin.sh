@@ -25,10 +25,10 @@ install_temurin() {
         "$0" "$TEMURIN_SCRIPT" "$(jdk_cache)" "${1:-jdk}" "${2:-$(temurin_architecture)}" || exit
 }
 
-# find_modules ARCHITECTURE: sets MODULES to a folder; fails if there is none.
+# find_modules ARCHITECTURE: sets JMODS to a folder; fails if there is none.
 find_modules() {
-    for MODULES in "$(jdk_cache)/jmods-$1-jdk-$JDK_VERSION"*; do
-        is_image "$MODULES" && return
+    for JMODS in "$(jdk_cache)/jmods-$1-jdk-$JDK_VERSION"*; do
+        is_image "$JMODS" && return
     done
     return 1
 }

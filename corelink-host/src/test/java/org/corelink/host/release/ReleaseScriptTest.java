@@ -153,6 +153,17 @@ class ReleaseScriptTest {
         }
     }
 
+    /** ./verify loads all scripts into one shell. */
+    @Test
+    void modulesAreFoundBesideTheScriptsOfTheTests() throws Exception {
+        assertThat(bash("""
+            ROOT=$PWD XDG_CACHE_HOME=$PWD; export XDG_CACHE_HOME
+            for script in "$OLDPWD"/src/test/sh/*.sh; do source "$script"; done
+            mkdir -p corelink/jmods-aarch64-jdk-25; touch corelink/jmods-aarch64-jdk-25/java.base.jmod
+            find_modules aarch64 && echo "${JMODS#"$PWD"/}"
+            """)).isEqualTo("corelink/jmods-aarch64-jdk-25\n0");
+    }
+
     @Test
     void imagesAreEqualWheneverTheyAreMade() throws Exception {
         assertThat(bash(IMAGE_PARTS + """

@@ -113,7 +113,7 @@ class TemurinIT {
     /** A release for another architecture needs them. */
     @Test
     void modulesOfAnotherArchitectureAreDownloadedOnce() throws Exception {
-        String need = INSTALL.replace("install_temurin", "need_modules aarch64; echo \"$MODULES\"");
+        String need = INSTALL.replace("install_temurin", "need_modules aarch64; echo \"$JMODS\"");
         Path modules = cache.resolve("jmods-aarch64-" + TemurinServer.RELEASE);
         assertThat(run(Map.of(), "bash", "-c", need)).endsWith("\n" + modules + "\n0");
         assertThat(modules.resolve("java.base.jmod")).exists();
