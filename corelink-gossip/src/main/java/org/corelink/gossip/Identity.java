@@ -3,12 +3,12 @@ package org.corelink.gossip;
 import java.nio.ByteBuffer;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.PublicKey;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.corelink.shared.Sha256;
 
 /**
  * The identity of a node in one run.
@@ -60,7 +60,7 @@ public record Identity(NodeId id, long incarnation, long boot, KeyPair keys) {
      */
     public static Identity transientAt(Instant now) {
         KeyPair keys = newKeys();
-        byte[] digest = digestOf(keys.getPublic().getEncoded());
+        byte[] digest = Sha256.of(keys.getPublic().getEncoded());
         // Bytes of a fresh key's hash that are no part of the id are as random as any other salt.
         long boot = Math.max(1, Integer.toUnsignedLong(intAt(digest, ID_BYTES)));
         return of(keys, Math.clamp(now.toEpochMilli(), 1, MAX_INCARNATION), boot);
@@ -90,15 +90,7 @@ public record Identity(NodeId id, long incarnation, long boot, KeyPair keys) {
      * @param publicKey the key as X.509 encodes it
      */
     public static NodeId idOf(byte[] publicKey) {
-        return new NodeId(HexFormat.of().formatHex(Arrays.copyOf(digestOf(publicKey), ID_BYTES)));
-    }
-
-    private static byte[] digestOf(byte[] publicKey) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(publicKey);
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
+        return new NodeId(HexFormat.of().formatHex(Arrays.copyOf(Sha256.of(publicKey), ID_BYTES)));
     }
 
     private static int intAt(byte[] bytes, int offset) {

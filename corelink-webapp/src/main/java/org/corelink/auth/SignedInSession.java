@@ -1,11 +1,8 @@
 package org.corelink.auth;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.Principal;
-import java.util.HexFormat;
 import java.util.Set;
+import org.corelink.shared.Sha256;
 
 /**
  * A session in which a person has signed in.
@@ -32,12 +29,7 @@ public record SignedInSession(
 
     /** The key of the session with that id. */
     public static String keyOf(String id) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(id.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
+        return Sha256.hex(id);
     }
 
     SignedInSession withKey(String newKey) {

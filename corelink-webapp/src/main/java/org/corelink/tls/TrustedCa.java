@@ -3,11 +3,10 @@ package org.corelink.tls;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
-import java.util.HexFormat;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
+import org.corelink.shared.Sha256;
 import org.corelink.shared.StartException;
 import org.corelink.tls.CaTrust.PemCertificate;
 
@@ -26,10 +25,9 @@ public record TrustedCa(String name, String fingerprint) {
     public static TrustedCa of(Path pem) throws StartException {
         try {
             X509Certificate certificate = PemCertificate.read(pem);
-            byte[] hash = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
             return new TrustedCa(
                     commonName(certificate.getSubjectX500Principal().getName()),
-                    HexFormat.ofDelimiter(":").withUpperCase().formatHex(hash));
+                    Sha256.fingerprint(certificate.getEncoded()));
         } catch (IOException | GeneralSecurityException e) {
             throw new StartException(pem + " is no certificate in PEM form: " + e.getMessage(), e);
         }

@@ -21,6 +21,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.corelink.shared.Impure;
+import org.corelink.shared.Sha256;
 
 /** The certificate authorities that this host trusts: those of the system, which may include one of the site, or else Java's. */
 @Impure
@@ -92,8 +93,7 @@ public final class TrustedServers {
         public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
             try {
                 for (X509Certificate each : chain) {
-                    if (MessageDigest.isEqual(
-                            sha256, MessageDigest.getInstance("SHA-256").digest(each.getEncoded()))) {
+                    if (MessageDigest.isEqual(sha256, Sha256.of(each.getEncoded()))) {
                         ((X509TrustManager) managers(List.of(each))[0]).checkServerTrusted(chain, authType);
                         return;
                     }

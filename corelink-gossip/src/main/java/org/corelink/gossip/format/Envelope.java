@@ -1,8 +1,6 @@
 package org.corelink.gossip.format;
 
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 
 /**
@@ -90,14 +88,5 @@ final class Envelope {
                 .put(header)
                 .put(datagram, SHORT_SEQUENCE_AT, datagram.length - SHORT_SEQUENCE_AT)
                 .array();
-    }
-
-    /** SHA-256 of a header, or of other bytes of this format. */
-    static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 }

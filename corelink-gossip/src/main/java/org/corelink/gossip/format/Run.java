@@ -3,6 +3,7 @@ package org.corelink.gossip.format;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import javax.crypto.SecretKey;
+import org.corelink.shared.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /** A run of a node with a group key. */
@@ -17,7 +18,7 @@ final class Run {
     Run(byte[] header, SecretKey key, RunHistory history) {
         this.origin = Envelope.origin(header);
         this.header = header;
-        this.keyId = ByteBuffer.wrap(Envelope.sha256(header)).getInt();
+        this.keyId = ByteBuffer.wrap(Sha256.of(header)).getInt();
         this.key = key;
         this.history = history;
     }
@@ -90,11 +91,11 @@ final class Run {
 
         /** Whether the signature of the run's last inventory was found good, and over these same bytes. */
         boolean isVerified(byte[] signedBytes) {
-            return verified != null && Arrays.equals(verified, Envelope.sha256(signedBytes));
+            return verified != null && Arrays.equals(verified, Sha256.of(signedBytes));
         }
 
         void verified(byte[] signedBytes) {
-            verified = Envelope.sha256(signedBytes);
+            verified = Sha256.of(signedBytes);
         }
     }
 }

@@ -6,7 +6,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
-import java.security.MessageDigest;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.corelink.gossip.Identity;
+import org.corelink.shared.Sha256;
 
 /**
  * What stands in an {@link IdentityFile}: {@code key=value} lines, the last of them the checksum of those before.
@@ -65,12 +65,7 @@ record IdentityText(KeyPair keys, long reserved) {
     }
 
     private static String checksum(String lines) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(lines.getBytes(US_ASCII));
-            return HexFormat.of().formatHex(Arrays.copyOf(digest, CHECKSUM_BYTES));
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError("every JDK has SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Sha256.of(lines.getBytes(US_ASCII)), 0, CHECKSUM_BYTES);
     }
 
     /** The contents of a file; empty unless it is byte for byte what {@link #toBytes} makes of them. Never throws. */

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.corelink.files.TypedText;
+import org.corelink.shared.Sha256;
 
 /**
  * The certificate of the CA, for browsers.
@@ -20,17 +21,9 @@ public record CaCertificate(Path file, X509Certificate certificate) {
     /** SHA-256 of the certificate in the format of browsers: {@code "AB:CD:..."}. */
     public String fingerprint() {
         try {
-            return HexFormat.ofDelimiter(":").withUpperCase().formatHex(sha256(certificate.getEncoded()));
+            return Sha256.fingerprint(certificate.getEncoded());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the certificate cannot be encoded", e);
-        }
-    }
-
-    private static byte[] sha256(byte[] content) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(content);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime has no SHA-256", e);
         }
     }
 
@@ -49,7 +42,7 @@ public record CaCertificate(Path file, X509Certificate certificate) {
         }
 
         public static CaHash of(X509Certificate ca) {
-            return new CaHash(sha256(ca.getPublicKey().getEncoded()));
+            return new CaHash(Sha256.of(ca.getPublicKey().getEncoded()));
         }
 
         /** Parses {@code sha256:} and 64 hexadecimal digits; empty if the text is invalid. */

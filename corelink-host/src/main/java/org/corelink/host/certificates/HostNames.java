@@ -2,16 +2,13 @@ package org.corelink.host.certificates;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.corelink.shared.Sha256;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,13 +128,7 @@ public record HostNames(
             if (!machineId.matches("[0-9a-f]{32}")) {
                 return UNKNOWN;
             }
-            try {
-                byte[] hash = MessageDigest.getInstance("SHA-256")
-                        .digest(("corelink " + machineId).getBytes(StandardCharsets.US_ASCII));
-                return new HostId(HexFormat.of().formatHex(hash, 0, BYTES), cards);
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("every JDK has SHA-256", e);
-            }
+            return new HostId(Sha256.hex("corelink " + machineId).substring(0, 2 * BYTES), cards);
         }
 
         boolean isKnown() {

@@ -1,19 +1,17 @@
 package org.corelink.host.certificates;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.Optional;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.format.KeyringText;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
+import org.corelink.shared.Sha256;
 
 /**
  * Which keys each joined node has received last, and when. A file for each node, beside its certificates, has a part of the
@@ -63,11 +61,8 @@ final class KeyDeliveries {
         Files.deleteIfExists(file(node));
     }
 
-    private static String hash(Keyring keyring) throws GeneralSecurityException {
-        byte[] text = KeyringText.format(keyring).getBytes(StandardCharsets.UTF_8);
-        return HexFormat.of()
-                .formatHex(MessageDigest.getInstance("SHA-256").digest(text))
-                .substring(0, HASH_CHARS);
+    private static String hash(Keyring keyring) {
+        return Sha256.hex(KeyringText.format(keyring)).substring(0, HASH_CHARS);
     }
 
     private Path file(String node) {

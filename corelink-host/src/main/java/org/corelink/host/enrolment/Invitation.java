@@ -14,6 +14,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.corelink.files.TypedText;
 import org.corelink.host.certificates.RequestRules.RejectedException;
+import org.corelink.shared.Sha256;
 
 /**
  * An invitation for a limited time and a limited number of nodes. Safe for any number of threads.
@@ -144,9 +145,8 @@ public final class Invitation {
                 mac.update(("corelink-join/1 " + purpose.name().toLowerCase(Locale.ROOT) + "\n")
                         .getBytes(StandardCharsets.US_ASCII));
                 // Hashes have a fixed length, so that bytes cannot move from one value to the next.
-                MessageDigest hash = MessageDigest.getInstance("SHA-256");
-                mac.update(hash.digest(binding));
-                mac.update(hash.digest(content));
+                mac.update(Sha256.of(binding));
+                mac.update(Sha256.of(content));
                 return mac.doFinal();
             } catch (GeneralSecurityException e) {
                 throw new IllegalStateException("this Java runtime has no HMAC-SHA256", e);

@@ -2,15 +2,13 @@ package org.corelink.feature.manager;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import org.corelink.admin.AdminCommand;
 import org.corelink.admin.AdminCommand.CommandResult;
 import org.corelink.admin.AdminCommand.Effect;
+import org.corelink.shared.Sha256;
 
 /** The commands that are about the way in. */
 final class ConnectorCommands {
@@ -56,8 +54,7 @@ final class ConnectorCommands {
 
     private static String fingerprint(X509Certificate certificate) {
         try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(certificate.getEncoded());
-            return HexFormat.ofDelimiter(":").formatHex(digest).toUpperCase(Locale.ROOT);
+            return Sha256.fingerprint(certificate.getEncoded());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("a certificate in use can be encoded", e);
         }
