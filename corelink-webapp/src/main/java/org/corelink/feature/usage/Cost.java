@@ -28,6 +28,9 @@ public record Cost(SortedMap<String, Double> amounts) {
     }
 
     Cost plus(Cost other) {
+        if (other.amounts.isEmpty()) {
+            return this;
+        }
         SortedMap<String, Double> sums = new TreeMap<>(amounts);
         other.amounts.forEach((currency, amount) -> sums.merge(currency, amount, Double::sum));
         return new Cost(sums);

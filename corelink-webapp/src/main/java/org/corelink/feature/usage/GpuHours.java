@@ -3,12 +3,15 @@ package org.corelink.feature.usage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -20,6 +23,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.files.FileCalls;
 import org.corelink.files.StateFile;
 import org.corelink.files.WriteLog;
+import org.corelink.gossip.NodeId;
 import org.corelink.node.usage.HoursReading;
 import org.corelink.node.usage.HoursReading.FormerLabels;
 import org.corelink.node.usage.UserDays;
@@ -36,6 +40,7 @@ public final class GpuHours {
     private static final String END = ".csv";
     private static final int MONTHS_KEPT = 36;
     private static final int MAX_BYTES = 64 << 20;
+    private static final FileTime NO_FILE = FileTime.fromMillis(0);
 
     /** Files of large clusters have megabytes, and nodes publish all again after a crash. */
     private static final Duration PAUSE = Duration.ofHours(1);
@@ -166,7 +171,11 @@ public final class GpuHours {
     }
 
     private StateFile file(YearMonth month) {
-        return new StateFile(folder.resolve(month + END), MAX_BYTES, "");
+        return new StateFile(path(month), MAX_BYTES, "");
+    }
+
+    private Path path(YearMonth month) {
+        return folder.resolve(month + END);
     }
 
     /** The current month and those with a file, the newest first. */
@@ -233,6 +242,35 @@ public final class GpuHours {
         return period.isRecent()
                 ? PeriodHours.recent(views.get(), published, period.name().equals(UsagePeriod.WEEK))
                 : between(period.first(), period.last());
+    }
+
+    /**
+     * The version of a month that nodes no longer publish: it changes only with its file.
+     *
+     * @return empty if nodes can still publish days of the month
+     */
+    Optional<FileTime> version(YearMonth month) throws IOException {
+        if (month.atEndOfMonth().isAfter(published.date().minusDays(UserDays.MOST + 1))
+                || published.months().contains(month)) {
+            return Optional.empty();
+        }
+        return Optional.of(has(month) ? Files.getLastModifiedTime(path(month)) : NO_FILE);
+    }
+
+    /** Whether a month can have hours. */
+    boolean has(YearMonth month) throws IOException {
+        return isOn && months().contains(month);
+    }
+
+    /** The nodes that are publishing their users. */
+    Set<NodeId> loading(ClusterView view) {
+        return isOn ? PeriodHours.loading(view, published) : Set.of();
+    }
+
+    /** The days of a period that nodes have not published yet. */
+    List<MissingDays> missing(UsagePeriod period, Map<NodeId, MarkedDays> marks, ClusterView view) {
+        LocalDate end = Collections.min(List.of(period.last(), published.date()));
+        return isOn ? PeriodHours.missing(marks, view, loading(view), period.first(), end) : List.of();
     }
 
     /** The hours of a period by day; empty for the last 24 hours. */

@@ -3,16 +3,13 @@ package org.corelink.feature.usage;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Days of a node whose GPU-hours are unknown or incomplete. The node knows them, and publishes them when it is back.
@@ -23,23 +20,21 @@ import org.jspecify.annotations.Nullable;
  */
 public record MissingDays(String host, LocalDate first, LocalDate last) {
     /** The missing days of all nodes between two days, by node. */
-    static List<MissingDays> of(List<UserHours> lines, ClusterView view, LocalDate begin, LocalDate end) {
-        Map<NodeId, List<UserHours>> marks =
-                lines.stream().filter(UserHours::isMark).collect(Collectors.groupingBy(UserHours::node));
+    static List<MissingDays> of(Map<NodeId, MarkedDays> marks, ClusterView view, LocalDate begin, LocalDate end) {
         Map<NodeId, NodeView> nodes = view.byId();
         Map<String, List<MissingDays>> missing = new TreeMap<>();
         marks.forEach((id, days) -> {
             NodeView node = nodes.get(id);
-            LocalDate last = node == null ? days.getLast().day() : end;
-            missing.computeIfAbsent(days.getLast().host(), _ -> new ArrayList<>())
-                    .addAll(of(
-                            days.getLast().host(), days, node, days.getFirst().day(), last));
+            LocalDate last = node == null ? days.last() : end;
+            boolean isAlive = node != null && node.isAlive();
+            missing.computeIfAbsent(days.host(), _ -> new ArrayList<>())
+                    .addAll(of(days.host(), days::isComplete, days.first(), isAlive ? last.minusDays(1) : last));
         });
         nodes.values().stream()
                 .filter(node -> !node.isAlive() && !marks.containsKey(node.id()))
                 .filter(node -> node.state().host().usage() != null && node.since() != null)
                 .forEach(node -> missing.computeIfAbsent(node.name(), _ -> new ArrayList<>())
-                        .addAll(of(node.name(), List.of(), node, later(begin, node), end)));
+                        .addAll(of(node.name(), _ -> false, later(begin, node), end)));
         return missing.values().stream().flatMap(List::stream).toList();
     }
 
@@ -48,18 +43,10 @@ public record MissingDays(String host, LocalDate first, LocalDate last) {
         return gone.isAfter(begin) ? gone : begin;
     }
 
-    private static List<MissingDays> of(
-            String host, List<UserHours> marks, @Nullable NodeView node, LocalDate first, LocalDate last) {
-        Set<LocalDate> known = marks.stream()
-                .filter(UserHours::isComplete)
-                .map(UserHours::day)
-                .collect(Collectors.toCollection(HashSet::new));
-        if (node != null && node.isAlive()) {
-            known.add(last);
-        }
+    private static List<MissingDays> of(String host, Predicate<LocalDate> isKnown, LocalDate first, LocalDate last) {
         List<MissingDays> missing = new ArrayList<>();
         for (LocalDate day = first; !day.isAfter(last); day = day.plusDays(1)) {
-            if (known.contains(day)) {
+            if (isKnown.test(day)) {
                 continue;
             }
             MissingDays before = missing.isEmpty() ? null : missing.getLast();

@@ -43,8 +43,12 @@ final class MonthHours {
 
     /** All lines, by day. */
     List<UserHours> lines() {
+        // Lines that are nearly in order are sorted in linear time.
         return days.values().stream()
-                .flatMap(users -> users.values().stream())
+                .filter(users -> !users.isEmpty())
+                .map(users -> List.copyOf(users.values()))
+                .sorted(Comparator.comparing(List::getFirst, ORDER))
+                .flatMap(List::stream)
                 .sorted(ORDER)
                 .toList();
     }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hours by day, node and user
  * @param unused energy of GPUs without a user, by day and node
+ * @param marks days that nodes have published
  * @param missing days that nodes have not published to the end
  * @param since the first day with hours; null if the period begins with it
  * @param loading nodes that are publishing their users, which takes a while after the start of this console
@@ -31,10 +32,11 @@ import org.jspecify.annotations.Nullable;
 public record PeriodHours(
         List<UserHours> hours,
         List<UserHours> unused,
+        Map<NodeId, MarkedDays> marks,
         List<MissingDays> missing,
         @Nullable LocalDate since,
         Set<NodeId> loading) {
-    static final PeriodHours NONE = new PeriodHours(List.of(), List.of(), List.of(), null, Set.of());
+    static final PeriodHours NONE = new PeriodHours(List.of(), List.of(), Map.of(), List.of(), null, Set.of());
 
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration WEEK = Duration.ofDays(7);
@@ -42,8 +44,13 @@ public record PeriodHours(
     public PeriodHours {
         hours = List.copyOf(hours);
         unused = List.copyOf(unused);
+        marks = Map.copyOf(marks);
         missing = List.copyOf(missing);
         loading = Set.copyOf(loading);
+    }
+
+    boolean isEmpty() {
+        return hours.isEmpty() && marks.isEmpty();
     }
 
     /** Nodes that have published the energy of each day of a period. */
@@ -64,18 +71,14 @@ public record PeriodHours(
     static PeriodHours of(
             List<UserHours> lines, ClusterView view, PublishedHours published, LocalDate begin, LocalDate end) {
         Set<NodeId> loading = loading(view, published);
-        Set<String> hosts = view.nodes().stream()
-                .filter(node -> loading.contains(node.id()))
-                .map(NodeView::name)
-                .collect(Collectors.toSet());
+        Map<NodeId, MarkedDays> marks = MarkedDays.of(lines);
         return new PeriodHours(
                 lines.stream().filter(line -> !line.isMark()).toList(),
                 lines.stream()
                         .filter(line -> line.isMark() && line.kilowattHours() != null)
                         .toList(),
-                MissingDays.of(lines, view, begin, end).stream()
-                        .filter(days -> !hosts.contains(days.host()))
-                        .toList(),
+                marks,
+                missing(marks, view, loading, begin, end),
                 lines.stream()
                         .map(UserHours::day)
                         .min(Comparator.naturalOrder())
@@ -84,7 +87,24 @@ public record PeriodHours(
                 loading);
     }
 
-    private static Set<NodeId> loading(ClusterView view, PublishedHours published) {
+    /** The missing days of all nodes that are not loading. */
+    static List<MissingDays> missing(
+            Map<NodeId, MarkedDays> marks, ClusterView view, Set<NodeId> loading, LocalDate begin, LocalDate end) {
+        Set<String> hosts = view.nodes().stream()
+                .filter(node -> loading.contains(node.id()))
+                .map(NodeView::name)
+                .collect(Collectors.toSet());
+        return MissingDays.of(marks, view, begin, end).stream()
+                .filter(days -> !hosts.contains(days.host()))
+                .toList();
+    }
+
+    /** The same for days that nodes no longer publish, so that no node is waited for. */
+    PeriodHours withoutLoading() {
+        return new PeriodHours(hours, unused, marks, missing, since, Set.of());
+    }
+
+    static Set<NodeId> loading(ClusterView view, PublishedHours published) {
         return view.nodes().stream()
                 .filter(node -> node.isAlive() && node.state().host().usage() != null)
                 .filter(node ->
@@ -111,7 +131,8 @@ public record PeriodHours(
                                 .withEnergy(energy(published, node, EnergyDays.NOBODY, isWeek)))
                         .filter(line -> line.kilowattHours() != null)
                         .toList(),
-                MissingDays.of(List.of(), view, begin, today),
+                Map.of(),
+                MissingDays.of(Map.of(), view, begin, today),
                 null,
                 loading(view, published));
     }

@@ -5,7 +5,7 @@ import org.corelink.node.usage.EnergyDays;
 import org.corelink.node.usage.UserDays;
 
 /**
- * What a node knows of its last days.
+ * The GPU time and energy of the last days of a node.
  *
  * @param users GPU time: first the sum of all users, then each user
  * @param energy first that of GPUs without a user, then of each user; empty if the power of the GPUs is unknown

@@ -10,7 +10,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -22,8 +21,6 @@ import java.util.stream.Collectors;
  * @param most hours in any column of any group
  */
 record UsageDays(LocalDate first, int step, Map<String, List<Double>> groups, double most) {
-    static final UsageDays NONE = new UsageDays(LocalDate.EPOCH, 1, Map.of(), 0);
-
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("d MMM", Locale.ENGLISH);
     private static final int MOST_DAYS = 62;
     private static final int WEEK = 7;
@@ -46,15 +43,17 @@ record UsageDays(LocalDate first, int step, Map<String, List<Double>> groups, do
      */
     public record Columns(int width, String path, String text) {}
 
-    static UsageDays of(List<UserHours> lines, Function<UserHours, String> group, LocalDate first, LocalDate last) {
+    /** @param hours of each group by day */
+    static UsageDays of(Map<String, Map<LocalDate, Double>> hours, LocalDate first, LocalDate last) {
         int days = (int) ChronoUnit.DAYS.between(first, last) + 1;
         int step = days > MOST_DAYS ? WEEK : 1;
         Map<String, double[]> sums = new TreeMap<>();
-        lines.stream()
-                .filter(line -> !line.day().isBefore(first) && !line.day().isAfter(last))
-                .forEach(line -> sums.computeIfAbsent(group.apply(line), _ -> new double[Math.ceilDiv(days, step)])[
-                                (int) ChronoUnit.DAYS.between(first, line.day()) / step] +=
-                        line.hours());
+        hours.forEach((group, byDay) -> byDay.forEach((day, value) -> {
+            if (!day.isBefore(first) && !day.isAfter(last)) {
+                double[] columns = sums.computeIfAbsent(group, _ -> new double[Math.ceilDiv(days, step)]);
+                columns[(int) ChronoUnit.DAYS.between(first, day) / step] += value;
+            }
+        }));
         return new UsageDays(
                 first,
                 step,

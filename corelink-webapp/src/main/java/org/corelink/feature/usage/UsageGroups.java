@@ -3,7 +3,9 @@ package org.corelink.feature.usage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
@@ -36,15 +38,35 @@ record UsageGroups(String name, Map<NodeId, NodeView> nodes, Map<NodeId, List<La
         return new UsageGroups(name, view.byId(), labels);
     }
 
-    /** All kinds of groups: the labels are those of now and of the period. */
-    static List<String> names(ClusterView view, PeriodHours hours) {
-        Stream<Label> now = view.nodes().stream().flatMap(node -> PublishedHours.labels(node.state()).stream());
-        Stream<Label> before = hours.hours().stream().flatMap(line -> line.labels().stream());
+    boolean isOf(String kind) {
+        return name.equals(kind);
+    }
+
+    /**
+     * All kinds of groups.
+     *
+     * @param before names of the labels of the period
+     */
+    static List<String> names(ClusterView view, Set<String> before) {
+        Stream<String> now = view.nodes().stream()
+                .flatMap(node -> PublishedHours.labels(node.state()).stream())
+                .map(Label::name);
         return Stream.concat(
                         Stream.of(USER, NODE, MODEL, GPU),
-                        Stream.concat(now, before).map(Label::name).distinct().sorted())
+                        Stream.concat(now, before.stream()).distinct().sorted())
                 .distinct()
                 .toList();
+    }
+
+    /** Changes if the groups of former days do: with the names, labels and GPUs of the nodes. */
+    static int fingerprint(ClusterView view) {
+        return view.nodes().stream()
+                .mapToInt(node -> Objects.hash(
+                        node.id(),
+                        node.name(),
+                        PublishedHours.labels(node.state()),
+                        node.state().gpus().stream().map(Gpu::model).toList()))
+                .sum();
     }
 
     /** The groups to which a GPU belongs now: of people, those who use it. */

@@ -1,12 +1,9 @@
 package org.corelink.feature.usage;
 
 import java.time.LocalDate;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,7 +11,6 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Row;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.FreeGpu;
-import org.corelink.history.readings.StoredReadings.GpuEnergy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,8 +42,6 @@ public record UsageReport(
             .reversed()
             .thenComparing(UsageLine::name);
 
-    private static final UsageLine NONE = ofEnergy(UsageGroups.OTHER, 0, Cost.NONE);
-
     public UsageReport {
         groups = List.copyOf(groups);
         lines = List.copyOf(lines);
@@ -73,7 +67,29 @@ public record UsageReport(
             double kilowattHours,
             Cost cost,
             boolean isIncomplete) {
-        private UsageLine plus(UsageLine other) {
+        static UsageLine ofHours(String group, UserHours line) {
+            return new UsageLine(group, 0, 0, line.hours(), line.idle(), 0, Cost.NONE, false);
+        }
+
+        static UsageLine ofEnergy(String group, double kilowattHours, Cost cost) {
+            return new UsageLine(group, 0, 0, 0, 0, kilowattHours, cost, false);
+        }
+
+        /** A line for each name. */
+        static List<UsageLine> sums(Stream<UsageLine> parts) {
+            return parts
+                    .collect(Collectors.toMap(UsageLine::name, Function.identity(), UsageLine::plus))
+                    .values()
+                    .stream()
+                    .sorted(ORDER)
+                    .toList();
+        }
+
+        private UsageLine withIncomplete(boolean incomplete) {
+            return new UsageLine(name, gpus, idleGpus, hours, idleHours, kilowattHours, cost, incomplete);
+        }
+
+        UsageLine plus(UsageLine other) {
             return new UsageLine(
                     name,
                     gpus + other.gpus,
@@ -89,98 +105,43 @@ public record UsageReport(
     /**
      * The report of a period.
      *
-     * @param energy of all nodes
-     * @param stored energy of each GPU, as far as this console has readings
-     * @param costs of this energy
-     * @param group one of {@link UsageGroups#names}; any other text stands for people
-     * @param days makes the hours by day for these groups
+     * @param group of the sums, one of {@link UsageGroups#names}
+     * @param loading nodes that are publishing their users
      */
     static UsageReport of(
             ClusterView view,
-            PeriodHours hours,
-            EnergyShares energy,
-            List<GpuEnergy> stored,
-            EnergyCosts costs,
+            UsagePeriod period,
             String group,
-            Function<Function<UserHours, String>, UsageDays> days) {
-        List<String> names = UsageGroups.names(view, hours);
-        String known = names.contains(group) ? group : UsageGroups.USER;
-        UsageGroups groups = UsageGroups.of(known, view, hours);
-        Set<String> incomplete = hours.missing().stream().map(MissingDays::host).collect(Collectors.toSet());
-        List<UsageLine> now = now(view, row -> groups.of(row));
-        List<UsageLine> worked = hours.hours().stream()
-                .map(line -> ofHours(
-                        groups.of(line),
-                        line,
-                        incomplete.contains(line.host()) || hours.loading().contains(line.node())))
+            UsageSums sums,
+            List<MissingDays> missing,
+            Set<NodeId> loading) {
+        UsageGroups groups = UsageGroups.of(group, view, PeriodHours.NONE);
+        Set<String> incomplete = missing.stream().map(MissingDays::host).collect(Collectors.toSet());
+        List<UsageLine> worked = sums.worked().stream()
+                .map(line -> line.withIncomplete(sums.hosts().get(line.name()).stream()
+                        .anyMatch(host -> incomplete.contains(host.name()) || loading.contains(host.node()))))
                 .toList();
-        boolean isByGpu = known.equals(UsageGroups.GPU);
-        List<UsageLine> used = Stream.concat(
-                        isByGpu
-                                ? byGpu(energy.lines(), stored, costs, groups)
-                                : energy.lines().stream()
-                                        .map(line -> ofEnergy(groups.of(line), line.energy(), costs.of(line))),
-                        energy.others().stream()
-                                .map(gpu -> ofEnergy(
-                                        known.equals(UsageGroups.USER) ? UsageGroups.OTHER : groups.of(gpu),
-                                        gpu.kilowattHours(),
-                                        costs.of(gpu))))
-                .toList();
-        List<UsageLine> all = new ArrayList<>(now);
-        all.addAll(isByGpu ? List.of() : worked);
-        all.addAll(used);
+        Stream<List<UsageLine>> parts =
+                Stream.of(now(view, groups::of), groups.isOf(UsageGroups.GPU) ? List.of() : worked, sums.used());
+        LocalDate first = sums.first();
         return new UsageReport(
-                known,
-                names,
-                sums(all),
-                total(view, worked, used),
-                hours.missing(),
-                hours.since(),
-                hours.loading().size(),
-                energy.isComplete(),
-                isByGpu ? UsageDays.NONE : days.apply(groups::of));
-    }
-
-    /** Divides the energy of each node in the same way as its stored readings. */
-    private static Stream<UsageLine> byGpu(
-            List<UserHours> lines, List<GpuEnergy> stored, EnergyCosts costs, UsageGroups groups) {
-        Map<NodeId, List<GpuEnergy>> gpus = stored.stream().collect(Collectors.groupingBy(GpuEnergy::node));
-        return lines.stream()
-                .collect(Collectors.groupingBy(
-                        UserHours::node,
-                        Collectors.mapping(
-                                line -> ofEnergy(UsageGroups.OTHER, line.energy(), costs.of(line)),
-                                Collectors.reducing(NONE, UsageLine::plus))))
-                .entrySet()
-                .stream()
-                .flatMap(node -> {
-                    List<GpuEnergy> own = gpus.getOrDefault(node.getKey(), List.of());
-                    double sum =
-                            own.stream().mapToDouble(GpuEnergy::kilowattHours).sum();
-                    return sum == 0
-                            ? Stream.of(node.getValue())
-                            : own.stream().map(gpu -> part(groups.of(gpu), node.getValue(), gpu.kilowattHours() / sum));
-                });
-    }
-
-    private static UsageLine part(String group, UsageLine node, double share) {
-        return ofEnergy(group, share * node.kilowattHours(), node.cost().times(share));
-    }
-
-    private static List<UsageLine> sums(List<UsageLine> parts) {
-        return parts.stream()
-                .collect(Collectors.toMap(UsageLine::name, Function.identity(), UsageLine::plus, TreeMap::new))
-                .values()
-                .stream()
-                .sorted(ORDER)
-                .toList();
+                group,
+                UsageGroups.names(view, sums.labels()),
+                UsageLine.sums(parts.flatMap(List::stream)),
+                total(view, worked, sums.used()),
+                missing,
+                first == null || period.isRecent() || !first.isAfter(period.first()) ? null : first,
+                loading.size(),
+                sums.isEnergyComplete(),
+                UsageDays.of(
+                        sums.days(), period.isRecent() ? period.first().plusDays(1) : period.first(), period.last()));
     }
 
     /** A GPU with several users counts once. */
     private static UsageLine total(ClusterView view, List<UsageLine> worked, List<UsageLine> used) {
         return Stream.of(now(view, _ -> List.of(UsageGroups.OTHER)), worked, used)
                 .flatMap(List::stream)
-                .reduce(NONE, UsageLine::plus);
+                .reduce(UsageLine.ofEnergy(UsageGroups.OTHER, 0, Cost.NONE), UsageLine::plus);
     }
 
     private static List<UsageLine> now(ClusterView view, Function<Row, List<String>> groups) {
@@ -196,13 +157,5 @@ public record UsageReport(
         Integer percent = row.reading().utilizationPercent();
         boolean isUsed = isIdle || !row.users().isEmpty() || (percent != null && percent >= FreeGpu.BUSY_PERCENT);
         return new UsageLine(group, isUsed ? 1 : 0, isIdle ? 1 : 0, 0, 0, 0, Cost.NONE, false);
-    }
-
-    private static UsageLine ofHours(String group, UserHours line, boolean isIncomplete) {
-        return new UsageLine(group, 0, 0, line.hours(), line.idle(), 0, Cost.NONE, isIncomplete);
-    }
-
-    private static UsageLine ofEnergy(String group, double kilowattHours, Cost cost) {
-        return new UsageLine(group, 0, 0, 0, 0, kilowattHours, cost, false);
     }
 }

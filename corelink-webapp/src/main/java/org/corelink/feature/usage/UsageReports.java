@@ -1,10 +1,12 @@
 package org.corelink.feature.usage;
 
 import java.io.IOException;
+import java.lang.ref.SoftReference;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.ArrayList;
+import java.time.YearMonth;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,7 @@ import org.corelink.history.readings.StoredReadings;
 import org.corelink.history.readings.StoredReadings.GpuEnergy;
 import org.corelink.shared.Impure;
 import org.corelink.shared.NewestMap;
+import org.jspecify.annotations.Nullable;
 
 /** Makes reports about usage from the newest view, GPU-hours, stored readings and the price of energy. Any thread. */
 @Impure
@@ -39,10 +42,17 @@ public final class UsageReports {
     private final Map<EnergyQuestion, List<GpuEnergy>> energies =
             Collections.synchronizedMap(new NewestMap<>(MOST_PERIODS));
 
+    private final Map<FormerMonth, SoftReference<UsageSums>> formerSums =
+            Collections.synchronizedMap(new NewestMap<>(MOST_PERIODS));
+
     private final IdleSearch idleHosts = new IdleSearch(this::findIdle);
 
     /** A period, and whether each day is wanted, except of some nodes. */
     private record EnergyQuestion(HistoryPeriod period, boolean isByDay, Set<NodeId> others) {}
+
+    /** A month that nodes no longer publish, with all that its sums depend on. */
+    private record FormerMonth(
+            UsagePeriod month, String group, boolean isBeforeHours, FileTime file, PriceDays prices, int nodes) {}
 
     /** The reports of a console. */
     public UsageReports(
@@ -78,25 +88,68 @@ public final class UsageReports {
         return runs.ended();
     }
 
-    /** The report of a period, by people, nodes, models, GPUs or the values of a label. */
+    /** The report of a period, by people, nodes, models, GPUs or the values of a label. Any other group stands for people. */
     public UsageReport of(UsagePeriod period, String group) throws IOException {
-        PeriodHours found = hours.of(period);
-        List<GpuEnergy> stored = period.isRecent() ? recent(period) : byDay(period, found);
-        Instant start = readings.get().start().orElse(period.to());
-        EnergyShares energy =
-                EnergyShares.of(found, stored, day -> hours(later(start, period.startOf(day)), period.endOf(day)));
+        if (group.isEmpty()) {
+            return of(period, UsageGroups.USER);
+        }
         prices.look();
-        EnergyCosts costs = new EnergyCosts(prices.days(), period, hours::energyOn);
-        List<UserHours> days = hours.days(period, found);
-        return UsageReport.of(
-                views.get(),
+        ClusterView view = views.get();
+        UsageSums sums = period.isRecent()
+                ? sums(view, period, group, hours.of(period), recent(period))
+                : byMonths(view, period, group);
+        return UsageGroups.names(view, sums.labels()).contains(group)
+                ? UsageReport.of(
+                        view, period, group, sums, hours.missing(period, sums.marks(), view), hours.loading(view))
+                : of(period, UsageGroups.USER);
+    }
+
+    private UsageSums byMonths(ClusterView view, UsagePeriod period, String group) throws IOException {
+        List<UsagePeriod> months = period.months();
+        Instant start = readingsSince().orElse(period.to());
+        UsageSums sums = UsageSums.NONE;
+        for (UsagePeriod month : months) {
+            // The invented past of simulated nodes is longer than their hours.
+            boolean isBeforeHours = hours.isOn() && months.size() > 1 && sums.first() == null;
+            if (!isBeforeHours || month.to().isAfter(start) || hours.has(YearMonth.from(month.first()))) {
+                sums = sums.then(ofMonth(view, month, group, isBeforeHours));
+            }
+        }
+        return sums;
+    }
+
+    /** @param isBeforeHours whether the period has no hours before this month */
+    private UsageSums ofMonth(ClusterView view, UsagePeriod month, String group, boolean isBeforeHours)
+            throws IOException {
+        Optional<FormerMonth> former = hours.version(YearMonth.from(month.first()))
+                .map(file -> new FormerMonth(
+                        month, group, isBeforeHours, file, prices.days(), UsageGroups.fingerprint(view)));
+        Optional<UsageSums> known = former.map(formerSums::get).map(SoftReference::get);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        PeriodHours found = former.isPresent() ? hours.of(month).withoutLoading() : hours.of(month);
+        EnergyQuestion question = new EnergyQuestion(
+                HistoryPeriod.of(month.from(), month.to(), HistoryPeriod.MOST_POINTS),
+                true,
+                found.nodesWithEnergy(month));
+        List<GpuEnergy> stored = former.isPresent() ? read(question) : energy(question);
+        LocalDate since = isBeforeHours && found.isEmpty() ? LocalDate.MAX : found.since();
+        UsageSums sums = sums(view, month, group, found, withoutSimulatedBefore(since, stored, view));
+        former.ifPresent(key -> formerSums.put(key, new SoftReference<>(sums)));
+        return sums;
+    }
+
+    private UsageSums sums(
+            ClusterView view, UsagePeriod period, String group, PeriodHours found, List<GpuEnergy> stored) {
+        Instant start = readingsSince().orElse(period.to());
+        return UsageSums.of(
+                UsageGroups.of(group, view, found),
                 found,
-                energy,
+                hours.days(period, found),
+                EnergyShares.of(found, stored, day -> hours(later(start, period.startOf(day)), period.endOf(day))),
                 stored,
-                costs,
-                group,
-                names -> UsageDays.of(
-                        days, names, period.isRecent() ? period.first().plusDays(1) : period.first(), period.last()));
+                new EnergyCosts(prices.days(), period, hours::energyOn));
     }
 
     /** The hours of a recent period are those of its last day. */
@@ -106,21 +159,15 @@ public final class UsageReports {
                 .toList();
     }
 
-    /** Each month is read alone, because former ones do not change. */
-    private List<GpuEnergy> byDay(UsagePeriod period, PeriodHours found) {
-        Set<NodeId> simulated = views.get().nodes().stream()
+    private static List<GpuEnergy> withoutSimulatedBefore(
+            @Nullable LocalDate day, List<GpuEnergy> all, ClusterView view) {
+        Set<NodeId> simulated = view.nodes().stream()
                 .filter(node -> node.state().simulated())
                 .map(NodeView::id)
                 .collect(Collectors.toSet());
-        List<GpuEnergy> all = new ArrayList<>();
-        for (UsagePeriod month : period.months()) {
-            HistoryPeriod asked = HistoryPeriod.of(month.from(), month.to(), HistoryPeriod.MOST_POINTS);
-            all.addAll(energy(new EnergyQuestion(asked, true, found.nodesWithEnergy(month))));
-        }
-        // The invented past of simulated nodes is longer than their hours.
-        LocalDate since = found.since();
-        all.removeIf(gpu -> since != null && gpu.day().isBefore(since) && simulated.contains(gpu.node()));
-        return all;
+        return all.stream()
+                .filter(gpu -> day == null || !gpu.day().isBefore(day) || !simulated.contains(gpu.node()))
+                .toList();
     }
 
     /** The energy of each GPU, until the last full minute. */
@@ -132,9 +179,16 @@ public final class UsageReports {
         long minute = Duration.ofMinutes(1).toSeconds();
         HistoryPeriod period = question.period;
         HistoryPeriod whole = new HistoryPeriod(period.start(), period.end() / minute * minute, period.step());
-        return energies.computeIfAbsent(
-                new EnergyQuestion(whole, question.isByDay, question.others),
-                asked -> readings.get().energy(asked.period, node -> asked.isByDay && !asked.others.contains(node)));
+        EnergyQuestion asked = new EnergyQuestion(whole, question.isByDay, question.others);
+        // The days of a month can have megabytes, and its end moves each minute.
+        energies.keySet()
+                .removeIf(former ->
+                        former.isByDay && asked.isByDay && former.period.start() == whole.start() && !former.equals(asked));
+        return energies.computeIfAbsent(asked, this::read);
+    }
+
+    private List<GpuEnergy> read(EnergyQuestion asked) {
+        return readings.get().energy(asked.period, node -> asked.isByDay && !asked.others.contains(node));
     }
 
     /** The hosts that were idle for long in a period; none until they are found. */

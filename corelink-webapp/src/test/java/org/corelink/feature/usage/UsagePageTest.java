@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.PeopleTest;
@@ -23,7 +27,9 @@ import org.corelink.feature.run.RunWatch;
 import org.corelink.feature.usage.UsageDays.Columns;
 import org.corelink.feature.usage.UsageLines.Line;
 import org.corelink.feature.usage.UsagePage.Choice;
+import org.corelink.feature.usage.UsageReport.UsageLine;
 import org.corelink.gossip.MemberState;
+import org.corelink.gossip.NodeId;
 import org.corelink.history.readings.EnergyPrice;
 import org.corelink.history.readings.StoredReadings;
 import org.corelink.node.label.Label;
@@ -146,6 +152,48 @@ class UsagePageTest {
                 .filter(query.at(new SearchContext(0, null)))
                 .map(row -> row.node().name())
                 .toList();
+    }
+
+    private Path store(String month, String... days) throws IOException {
+        Path file = Files.createDirectories(data.resolve("history/people")).resolve(month + ".csv");
+        NodeId node = view.nodes().getFirst().id();
+        List<Label> labels = List.of(new Label("room", month));
+        return Files.writeString(
+                file,
+                Stream.of(days)
+                        .map(day -> LocalDate.parse(month + "-" + day))
+                        .map(day -> new UserHours(day, node, "ws1", "chen", 10, 0, labels, true, 2.0))
+                        .map(line -> line.ofNobody(1).line() + line.line())
+                        .collect(Collectors.joining()));
+    }
+
+    private static UsageReport year(UsageReports reports, String group) throws IOException {
+        return reports.of(UsagePeriod.parse(Optional.of("year"), Optional.empty(), Optional.empty(), NOW), group);
+    }
+
+    @Test
+    void yearIsTheSumOfItsMonthsWithTheDaysBetweenThem() throws IOException {
+        store("2026-03", "30", "31");
+        store("2026-05", "02");
+        UsageReport report = year(reports(), "room");
+        assertThat(report.lines())
+                .extracting(UsageLine::name, UsageLine::hours, UsageLine::kilowattHours, UsageLine::isIncomplete)
+                .contains(tuple("2026-03", 20.0, 6.0, true), tuple("2026-05", 10.0, 3.0, true));
+        assertThat(report.since()).isEqualTo("2026-03-30");
+        assertThat(report.missing())
+                .startsWith(new MissingDays("ws1", LocalDate.parse("2026-04-01"), LocalDate.parse("2026-05-01")));
+        assertThat(year(reports(), "no-such-label").group()).isEqualTo("user");
+    }
+
+    @Test
+    void formerMonthIsReadAgainOnlyIfItsFileHasChanged() throws IOException {
+        FileTime time = Files.getLastModifiedTime(store("2026-03", "30"));
+        UsageReports reports = reports();
+        assertThat(year(reports, "user").lines().getFirst().hours()).isEqualTo(10);
+        Path file = Files.setLastModifiedTime(store("2026-03", "30", "31"), time);
+        assertThat(year(reports, "user").lines().getFirst().hours()).isEqualTo(10);
+        Files.setLastModifiedTime(file, FileTime.from(time.toInstant().plusSeconds(1)));
+        assertThat(year(reports, "user").lines().getFirst().hours()).isEqualTo(20);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.corelink.cluster.ClusterView;
@@ -24,13 +25,13 @@ class UsageReportTest {
     private static final double DAY_HOURS = 24;
     private static final ClusterView VIEW =
             Views.view(1, team("a", "vision", "anna", "ben"), team("b", "robotics", "anna"), team("c", "robotics"));
-    private static final EnergyCosts FREE = new EnergyCosts(
-            PriceDays.NONE,
-            UsagePeriod.parse(Optional.of("2026-12"), Optional.empty(), Optional.empty(), Instant.EPOCH),
-            (_, _) -> null);
+    private static final UsagePeriod MONTH = UsagePeriod.parse(
+            Optional.of("2026-12"), Optional.empty(), Optional.empty(), Instant.parse("2026-12-21T00:00:00Z"));
+    private static final EnergyCosts FREE = new EnergyCosts(PriceDays.NONE, MONTH, (_, _) -> null);
     private static final PeriodHours HOURS = new PeriodHours(
             List.of(hours("a", "anna", 10, 2), hours("a", "ben", 10, 0), hours("b", "anna", 24, 24)),
             List.of(),
+            Map.of(),
             List.of(new MissingDays("b", DAY, DAY)),
             DAY,
             Set.of());
@@ -53,8 +54,18 @@ class UsageReportTest {
     }
 
     private static UsageReport by(String group) {
-        return UsageReport.of(
-                VIEW, HOURS, EnergyShares.of(HOURS, ENERGY, _ -> DAY_HOURS), ENERGY, FREE, group, _ -> UsageDays.NONE);
+        return report(HOURS, ENERGY, group);
+    }
+
+    private static UsageReport report(PeriodHours hours, List<GpuEnergy> stored, String group) {
+        UsageSums sums = UsageSums.of(
+                UsageGroups.of(group, VIEW, hours),
+                hours,
+                hours.hours(),
+                EnergyShares.of(hours, stored, _ -> DAY_HOURS),
+                stored,
+                FREE);
+        return UsageReport.of(VIEW, MONTH, group, sums, hours.missing(), hours.loading());
     }
 
     private static List<String> lines(String group) {
@@ -77,8 +88,7 @@ class UsageReportTest {
 
     @Test
     void energyOfANodeIsDividedBetweenItsUsersByTheirWork() {
-        UsageReport report = by("no-such-group");
-        assertThat(report.group()).isEqualTo("user");
+        UsageReport report = by("user");
         assertThat(report.lines()).extracting(UsageLine::name).containsExactly("anna", "ben", "");
         double unused = 0.1 * 4;
         double all = 8 + 0.2 + 10 + unused;
@@ -95,6 +105,7 @@ class UsageReportTest {
         PeriodHours hours = new PeriodHours(
                 List.of(hours("a", "anna", 24, 0), on(DAY.minusDays(1), "anna", 6), on(DAY.minusDays(1), "ben", 18)),
                 List.of(),
+                Map.of(),
                 List.of(),
                 null,
                 Set.of());
@@ -108,11 +119,9 @@ class UsageReportTest {
     @Test
     void publishedEnergyAppliesInsteadOfStoredReadings() {
         UserHours anna = hours("a", "anna", 12, 0).withEnergy(6.0);
-        PeriodHours hours =
-                new PeriodHours(List.of(anna), List.of(anna.ofNobody(0.5)), List.of(), null, Set.of(new NodeId("b")));
-        List<GpuEnergy> stored = List.of(energy("a", 1));
-        UsageReport report = UsageReport.of(
-                VIEW, hours, EnergyShares.of(hours, stored, _ -> DAY_HOURS), stored, FREE, "user", _ -> UsageDays.NONE);
+        PeriodHours hours = new PeriodHours(
+                List.of(anna), List.of(anna.ofNobody(0.5)), Map.of(), List.of(), null, Set.of(new NodeId("b")));
+        UsageReport report = report(hours, List.of(energy("a", 1)), "user");
         assertThat(report.lines())
                 .extracting(UsageLine::name, UsageLine::kilowattHours)
                 .contains(tuple("anna", 6.0), tuple("", 0.5));
