@@ -9,6 +9,7 @@ const root = new URL(dialog.dataset.source, location.href);
 let chosen = 0; // place in the list
 let timer = 0;
 let asked = 0; // number of the newest question
+let answered = null; // the text whose places the list has
 
 const element = (name, properties, ...children) => {
   const made = Object.assign(document.createElement(name), properties);
@@ -24,10 +25,18 @@ function choose(place) {
   box.setAttribute('aria-activedescendant', options[chosen].id);
 }
 
+/** Opens the chosen place. The list can still be that of a former text. */
+async function follow() {
+  const text = box.value;
+  clearTimeout(timer);
+  if (answered !== text) await find();
+  if (dialog.open && answered === text && box.value === text) list.querySelector('[aria-selected="true"] a')?.click();
+}
+
 function onKey(event) {
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (step) choose(chosen + step);
-  else if (event.key === 'Enter') list.querySelector('[aria-selected="true"] a')?.click();
+  else if (event.key === 'Enter') follow();
   else return;
   event.preventDefault();
 }
@@ -48,11 +57,13 @@ function show(found) {
 /** Shows the places for what is in the box. */
 export async function find() {
   const mine = ++asked;
-  const response = await fetch(new URL(`find?q=${encodeURIComponent(box.value)}`, root)).catch(() => null);
+  const text = box.value;
+  const response = await fetch(new URL(`find?q=${encodeURIComponent(text)}`, root)).catch(() => null);
   // The page that a signed-out person gets instead is no JSON.
   const isAnswer = response?.ok && response.headers.get('Content-Type')?.startsWith('application/json');
   const answer = isAnswer ? await response.json() : null;
   if (mine !== asked) return;
+  answered = text;
   if (answer) show(answer.found);
   else list.replaceChildren(element('li', { className: 'group', textContent: dialog.dataset.failed }));
 }

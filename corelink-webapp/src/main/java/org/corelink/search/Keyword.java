@@ -10,6 +10,7 @@ import org.corelink.cluster.Column;
 import org.corelink.cluster.Row;
 import org.corelink.gossip.MemberState;
 import org.corelink.gpu.Gpu;
+import org.corelink.node.NodeMetric;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.problem.ProblemKind;
 import org.corelink.shared.EnumWords;
@@ -29,6 +30,8 @@ enum Keyword {
     PROBLEM("problems"),
     /** A program stands still, and this GPU or its node may stop it. */
     STALLED("stuck"),
+    /** Commands wait for free GPUs of the node. */
+    WAITING,
     /** The GPU is reserved. */
     RESERVED,
     /** The GPU works, and is neither free nor kept for somebody. */
@@ -41,7 +44,7 @@ enum Keyword {
     OFFLINE("unreachable");
 
     /** Were searched as text before they had a meaning, and still find such names. */
-    private static final Set<Keyword> ALSO_TEXT = EnumSet.of(BUSY, STALLED, LOST, DOWN, OFFLINE);
+    private static final Set<Keyword> ALSO_TEXT = EnumSet.of(BUSY, STALLED, WAITING, LOST, DOWN, OFFLINE);
 
     /** The state of a GPU or a driver that does not work, in the table of problems. */
     private static final String BROKEN = "broken";
@@ -76,6 +79,7 @@ enum Keyword {
             case HOT -> has("hot", row);
             case LOST -> has(BROKEN, row);
             case STALLED -> row.problems().anyMatch(problem -> problem.kind() == ProblemKind.RUN_STALLED);
+            case WAITING -> row.isCurrent() && isAwaited(row);
             case BUSY -> gpu != null && row.isCurrent() && !has(BROKEN, row) && !row.isFree() && !isKept(row);
             case DOWN -> row.node().membership() == MemberState.DOWN;
             case OFFLINE -> !row.isCurrent();
@@ -87,6 +91,11 @@ enum Keyword {
 
     private static boolean has(String state, Row row) {
         return row.problems().anyMatch(problem -> problem.kind().state().equals(state));
+    }
+
+    private static boolean isAwaited(Row row) {
+        Double commands = row.node().state().value(NodeMetric.WAITING);
+        return commands != null && commands > 0;
     }
 
     private static boolean isKept(Row row) {
@@ -109,7 +118,8 @@ enum Keyword {
             case BUSY -> Set.of(Column.USER);
             case DOWN, OFFLINE -> Set.of(Column.STATE);
             case MINE -> Set.of(Column.USER, Column.RESERVED);
-            case RESERVED -> Set.of(Column.RESERVED);
+            // The line of a node becomes shorter when a command gets its GPUs.
+            case RESERVED, WAITING -> Set.of(Column.RESERVED);
         };
     }
 }

@@ -18,6 +18,11 @@ enum Phrase {
                     + " (?:free|available|gpu|card)\\b)|(?<=\\b(?:free|available|idle|busy|lost|broken|gi?b)"
                     + " )(?:gpu|card)|(?<=\\A[0-9]{1,2} )(?:gpu|card)(?! [#0-9])",
             ""),
+    /** {@code reserved by ben}, {@code used by ben}. Before "me", the word "by" has no meaning. */
+    RESERVED_BY("reserved (?:by|for) " + Phrase.NAME, "reserved="),
+    USED_BY("(?:used|in use) by " + Phrase.NAME, "user="),
+    /** Words of a question, beside other words: {@code is ws5 free now}. The last word can be the beginning of a name. */
+    FILLER(Phrase.FILLERS, ""),
     /** Stands before an amount. */
     WITH(
             "(?:with )?(?:at least|min)(?= [0-9])|with(?= [0-9])|(?:with )?(?:more than|over|>=?|≥)(?= [0-9.,]+"
@@ -54,6 +59,9 @@ enum Phrase {
     GPU("gpu (?:#|no\\.? )?([0-9]{1,2})", "gpu=");
 
     private static final String GB = "([0-9]{1,4}(?:[.,][0-9])?)\\+? ?(?:gi?b|gigs?)\\+?";
+    private static final String NAME = "(?!me(?!\\S))([\\p{L}\\p{N}_][\\p{L}\\p{N}_.@/-]{0,63})";
+    private static final String FILLERS =
+            "(?:of|by|is|are|now)(?= \\S)|(?<=reserved )for(?= me(?!\\S))|(?<=\\S )now|used(?= by me(?!\\S))";
     private static final String MEMORY = "(?:gpu )?(?:vram|memory|ram|mem)";
 
     /** After a number: a word that is no unit. */
@@ -85,6 +93,11 @@ enum Phrase {
      */
     record Found(String condition, int end) {}
 
+    /** Whether a word has no meaning beside other words. */
+    static boolean isFiller(String word) {
+        return FILLER.find(word + " x", 0).isPresent();
+    }
+
     /** The phrase that begins at this character. */
     static Optional<Found> at(String text, int place) {
         return Arrays.stream(values())
@@ -108,6 +121,9 @@ enum Phrase {
                 .filter(group -> group != null)
                 .findFirst()
                 .orElse("");
+        if (this == RESERVED_BY || this == USED_BY) {
+            return written;
+        }
         int word = Arrays.asList(NUMBERS).indexOf(written.toLowerCase(Locale.ROOT));
         return (word < 0 ? written.replace(',', '.') : Integer.toString(word + 2))
                 + (this == SIZE || this == FREE_MEMORY ? GIGABYTES : "");

@@ -86,6 +86,7 @@ final class TextCase {
                 || text.startsWith("!")
                 || text.startsWith("*")
                 || Joint.of(text).isPresent()
+                || Phrase.isFiller(text)
                 || Keyword.of(text).isPresent();
         for (int i = 0; i < text.length() && !means; i++) {
             means = Operator.at(text, i).isPresent();

@@ -1,6 +1,8 @@
 package org.corelink.web;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
@@ -53,6 +55,11 @@ public final class SearchHelp {
         return hints.most(query)
                 .map(most -> Labels.text("search.most", most.node(), most.free()))
                 .orElse("");
+    }
+
+    /** Address of the incidents with the same words, which also finds times such as "last night". */
+    public String getIncidents() {
+        return "incidents" + TableAddress.query(new TreeMap<>(Map.of("text", search.getQuery())));
     }
 
     private List<SearchLink> links(List<Hint> near) {

@@ -42,6 +42,18 @@ class SpokenQueryTest {
         broken                              | lost
         not free                            | -free
         me                                  | mine
+        reserved by ben                     | reserved=ben
+        h100 reserved for two               | h100 reserved=two
+        reserved by me                      | reserved mine
+        reserved for me                     | reserved mine
+        used by anna.smith                  | user=anna.smith
+        used by me                          | mine
+        gpus of ben                         | ben
+        is ws5 free now                     | ws5 free
+        free is                             | free "is"
+        "by" ben                            | "by" ben
+        stuck                               | stalled
+        Waiting                             | waiting
         2 or more free on one node          | free>=2 free
         two free GPUs with 40 GB on one node| free>=2 free memall>=40GB
         two free or h200                    | free>=2 free or h200

@@ -64,6 +64,15 @@ class PageFrameIT {
     }
 
     @Test
+    void enterBeforeTheAnswerLeadsToThePlaceOfTheWholeText() {
+        browser.open("usage");
+        browser.find("body").sendKeys("/");
+        browser.await("all pages", () -> browser.texts("#found strong").contains("Cluster"));
+        browser.leave(() -> browser.find("#finder input").sendKeys("sim-002", Keys.ENTER));
+        assertThat(browser.find("h1").getText()).isEqualTo("sim-002");
+    }
+
+    @Test
     void searchFindsSectionsOfTheManual() {
         browser.open("about.xhtml");
         browser.find("#find").click();

@@ -69,6 +69,7 @@ final class FindServlet extends HttpServlet {
                         .limit(MOST)
                         .map(section -> new Place("Manual", section.title(), "", "", "docs/" + section.address()))
                         .forEach(found::add);
+        Places.incidents(question).ifPresent(found::addFirst);
         found.add(new Place("GPUs", "Search the GPUs for \"" + question + "\"", "", "", Places.rows(question)));
         return found;
     }

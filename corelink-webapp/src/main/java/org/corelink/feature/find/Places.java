@@ -3,6 +3,9 @@ package org.corelink.feature.find;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
@@ -17,6 +20,7 @@ import org.corelink.web.NodePage;
 /** All places that the search can find, by their groups. */
 final class Places {
     private static final String PAGES = "Pages";
+    private static final Pattern PAST = Pattern.compile("(?i)\\b(?:last night|yesterday|happened)\\b");
 
     private Places() {}
 
@@ -34,7 +38,7 @@ final class Places {
     /** {@code "8 × H200"}. */
     private static String models(NodeView node) {
         return node.state().gpus().stream()
-                .collect(Collectors.groupingBy(Gpu::model, java.util.TreeMap::new, Collectors.counting()))
+                .collect(Collectors.groupingBy(Gpu::model, TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
                 .map(model -> model.getValue() + " × " + model.getKey())
@@ -93,6 +97,18 @@ final class Places {
 
     private static Place page(String name, String text, String words, String address) {
         return new Place(PAGES, name, text, words, address);
+    }
+
+    /** The incidents for a question about the past, such as {@code ws5 last night}; empty for any other. */
+    static Optional<Place> incidents(String question) {
+        return Optional.of(question)
+                .filter(PAST.asPredicate())
+                .map(text -> new Place(
+                        "Incidents",
+                        "Search the incidents for \"" + text + "\"",
+                        "",
+                        "",
+                        "incidents?text=" + URLEncoder.encode(text, StandardCharsets.UTF_8)));
     }
 
     /** The address of the GPUs that a search finds. */

@@ -43,6 +43,12 @@ class PlaceTest {
     }
 
     @Test
+    void questionsAboutThePastLeadToTheIncidents() {
+        assertThat(Places.incidents("ws5 Last night").map(Place::address)).contains("incidents?text=ws5+Last+night");
+        assertThat(Places.incidents("nightly.py")).isEmpty();
+    }
+
+    @Test
     void namesStayTextInAddresses() {
         assertThat(Places.rows("user=a&b #1")).isEqualTo("?q=user%3Da%26b+%231");
     }
