@@ -124,7 +124,7 @@ public record NodeState(
         return withHost(host.withFailures(failures));
     }
 
-    private NodeState withHost(HostReading other) {
+    public NodeState withHost(HostReading other) {
         return new NodeState(
                 version,
                 simulated,

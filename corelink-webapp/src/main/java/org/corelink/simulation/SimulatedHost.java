@@ -100,6 +100,7 @@ record SimulatedHost(String bootId, long memoryMiB, long diskMiB, List<Label> la
             case RECEIVED -> tenths(kbps * 0.7);
             case SENT_DATAGRAMS -> 1.2;
             case RECEIVED_DATAGRAMS -> 4.8;
+            case WAITING -> 0.0;
             // These are fields of the node.
             case DRIFT, LINK, LINK_MAX, TRAFFIC, CA_PORT -> null;
             // A small number that differs between nodes.

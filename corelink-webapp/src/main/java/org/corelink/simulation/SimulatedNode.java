@@ -1,10 +1,12 @@
 package org.corelink.simulation;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.gpu.Gpu;
+import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeState;
 import org.jspecify.annotations.Nullable;
 
@@ -110,12 +112,17 @@ public record SimulatedNode(long seed, int number, long seconds, List<SimulatedG
                                 corelinkKbps,
                                 SimulatedInventory.origin(card(number), driverProblem())),
                         seconds));
-        return state.with(state.host().system().with(host.machine(number)))
+        return state.with(state.host().system().with(host.machine(number)).with(Map.of(NodeMetric.WAITING, waiting())))
                 .withUsage(SimulatedUsage.random(fixed))
                 .withFailures(Stream.concat(
                                 SimulatedRun.failures(number, seconds, uptime).stream(),
                                 SimulatedSweep.failures(number, seconds, uptime).stream())
                         .toList());
+    }
+
+    /** Number of commands that wait for its GPUs. */
+    private double waiting() {
+        return number % 8 == 2 ? 2 : 0;
     }
 
     /** Mean of its GPUs. */

@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.corelink.gossip.GossipConfig;
@@ -28,6 +30,7 @@ import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Publication;
 import org.corelink.node.NodeState;
 import org.corelink.node.TrafficMeter;
+import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.node.usage.UserUsage;
@@ -42,6 +45,9 @@ import org.corelink.shared.RepeatedTask;
  */
 @Impure
 public final class SimulatedNodes implements AutoCloseable {
+    /** The people who use the simulated GPUs. */
+    public static final List<String> USERS = SimulatedJob.USERS;
+
     private static final long SEED = 77;
 
     private final List<GossipNode> members = new ArrayList<>();
@@ -58,6 +64,7 @@ public final class SimulatedNodes implements AutoCloseable {
     /** Guarded by itself. */
     private final SimulatedReservations reservations = new SimulatedReservations();
 
+    private final List<BiFunction<NodeId, NodeState, NodeState>> additions = new CopyOnWriteArrayList<>();
     private final List<Identity> identities;
     private final long startSeconds = Instant.now().getEpochSecond();
     private final Mode mode;
@@ -151,10 +158,30 @@ public final class SimulatedNodes implements AutoCloseable {
         }
     }
 
+    /** The numbers of the nodes, from 1. */
+    public Map<NodeId, Integer> numbers() {
+        return Map.copyOf(numbers);
+    }
+
+    /** The reservations of a simulated node that hold now. Any thread. */
+    public List<Reservation> reservations(NodeId id) {
+        synchronized (reservations) {
+            return reservations.of(numbers.get(id), Instant.now());
+        }
+    }
+
+    /** Lets a feature add its data to the states that the nodes publish. */
+    public void publishWith(BiFunction<NodeId, NodeState, NodeState> addition) {
+        additions.add(addition);
+    }
+
     private Publication publication(int number, SimulatedNode node, double corelinkKbps, GossipCounters counters) {
         NodeState state = node.state(version, corelinkKbps);
         synchronized (reservations) {
             state = reservations.addTo(number, state, Instant.now());
+        }
+        for (BiFunction<NodeId, NodeState, NodeState> addition : additions) {
+            state = addition.apply(identities.get(number - 1).id(), state);
         }
         List<UserUsage> usage = Objects.requireNonNullElse(state.host().usage(), List.of());
         state = state.with(SimulatedUsage.days(

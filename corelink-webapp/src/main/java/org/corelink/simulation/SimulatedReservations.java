@@ -53,10 +53,13 @@ final class SimulatedReservations {
         return change.answer();
     }
 
+    List<Reservation> of(int number, Instant now) {
+        return all.get(number).at(now).all();
+    }
+
     /** The same state with the reservations of the node. */
     NodeState addTo(int number, NodeState state, Instant now) {
-        ReservationReading reading =
-                new ReservationReading(all.get(number).at(now).all(), null, List.of());
+        ReservationReading reading = new ReservationReading(of(number, now), null, List.of());
         return state.with(reading.mark(state.gpus()), state.gpuProblem()).with(reading);
     }
 }

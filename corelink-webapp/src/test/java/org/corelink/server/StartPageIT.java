@@ -224,6 +224,49 @@ class StartPageIT {
         assertThat(keyboard.focused()).isEqualTo("Reserve 2 here");
     }
 
+    /** Others have planned the night on two of the nodes. */
+    @Test
+    void twoGpusForTonight() {
+        Keyboard keyboard = new Keyboard(browser);
+        keyboard.press("/", "two free -sim-004 -sim-020 -console");
+        browser.await(
+                "the whole search",
+                () -> browser.texts("#reading span").toString().contains("not node console"));
+        keyboard.press(Keys.ARROW_DOWN);
+        keyboard.tabTo("Reserve 2 here");
+        keyboard.press(Keys.ENTER);
+        String node = browser.texts("#reserve h2 span").getFirst();
+        click("#reserve .chips button", "overnight until 8:00");
+        eventually(() -> assertThat(browser.texts("#reserve output").getFirst()).matches("Until .*8:00, .+"));
+        browser.find("#reserve [name=until]").clear();
+        browser.find("#reserve [name=until]").sendKeys("tomorrow 20:00-8:00");
+        eventually(() -> assertThat(browser.texts("#reserve output").getFirst()).endsWith("8:00, 12 h"));
+        keyboard.press(Keys.ENTER);
+        browser.await("the answer", () -> !browser.is("#reserve[open]"));
+        browser.open("nodes/" + node);
+        eventually(() -> assertThat(browser.texts("#reservations li"))
+                .anyMatch(line -> line.matches("(?s)GPU \\d, \\d .*" + account.name() + ".*20:00.*08:00.*")));
+    }
+
+    @Test
+    void peopleWhoWaitAreFound() {
+        search("waiting", "commands wait for GPUs of the node");
+        eventually(() -> assertThat(browser.texts(".nodes [data-cell=node]"))
+                .containsExactlyInAnyOrder("sim-002", "sim-010", "sim-018"));
+        browser.open("nodes/sim-002");
+        eventually(
+                () -> assertThat(browser.texts("#reservations p")).contains("2 waiting for free GPUs: deniz, grace"));
+    }
+
+    @Test
+    void questionAboutLastNightLeadsToTheIncidents() {
+        browser.find("#q").sendKeys("sim-001 last night");
+        browser.await("the link", () -> browser.is(".nothing a[href$='sim-001+last+night']"));
+        assertThat(browser.is(".nothing [data-action=bell]")).isFalse();
+        click(".nothing a", "Search the incidents");
+        browser.await("the incident", () -> browser.texts(".incidents .name").equals(List.of("sim-001 GPU 3")));
+    }
+
     @Test
     void messageWhenSomeH100AreFree() {
         search("16 h100 free", "H100, 16 or more free on a node (no node has so much)");

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.corelink.files.StateFile;
 import org.corelink.node.reservation.Reservation;
@@ -21,16 +22,24 @@ final class PlanBook {
 
     private static final int MAX_BYTES = 1 << 16;
 
-    private final StateFile file;
+    /** Stores the lines of all plans, and returns whether it could. */
+    private final Predicate<String> file;
 
     // Guarded by this.
     private List<Plan> plans;
 
     PlanBook(Path data) {
-        file = new StateFile(data.resolve(FILE), MAX_BYTES, "planned reservations are lost at a restart");
-        List<String> lines = file.read().lines().toList();
+        StateFile stored = new StateFile(data.resolve(FILE), MAX_BYTES, "planned reservations are lost at a restart");
+        file = stored::write;
+        List<String> lines = stored.read().lines().toList();
         plans = lines.stream().flatMap(line -> Plan.read(line).stream()).toList();
-        file.reportDamage(lines.size() - plans.size());
+        stored.reportDamage(lines.size() - plans.size());
+    }
+
+    /** The plans of a simulated node, which are not stored. */
+    PlanBook(List<Plan> first) {
+        file = _ -> true;
+        plans = first;
     }
 
     synchronized List<Plan> plans() {
@@ -101,7 +110,7 @@ final class PlanBook {
     }
 
     private ReservationAnswer store(List<Plan> next) {
-        if (!file.write(next.stream().map(plan -> plan.line() + "\n").collect(Collectors.joining()))) {
+        if (!file.test(next.stream().map(plan -> plan.line() + "\n").collect(Collectors.joining()))) {
             return ReservationAnswer.FAILED;
         }
         plans = List.copyOf(next);

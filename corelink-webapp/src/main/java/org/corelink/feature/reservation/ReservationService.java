@@ -62,7 +62,7 @@ public final class ReservationService implements ReservationControl {
     @FunctionalInterface
     public interface Simulation {
         /** The answer of a simulated node; empty if the node is none. */
-        Optional<ReservationAnswer> apply(NodeId node, ReservationRequest request);
+        Optional<ReservationAnswer> apply(NodeId node, Booking booking);
     }
 
     /**
@@ -155,10 +155,7 @@ public final class ReservationService implements ReservationControl {
         if (node.equals(self)) {
             return result(node, booking, Optional.of(decide(booking, address, "")));
         }
-        if (booking.start() != null && isSimulated(node)) {
-            return new Result(false, "Nothing was reserved: simulated nodes have no reservations that begin later.");
-        }
-        Optional<ReservationAnswer> simulated = simulation.apply(node, booking.request());
+        Optional<ReservationAnswer> simulated = simulation.apply(node, booking);
         if (simulated.isPresent()) {
             return result(node, booking, simulated);
         }
@@ -171,10 +168,6 @@ public final class ReservationService implements ReservationControl {
                             + host + " itself.");
         }
         return result(node, booking, exchange.ask(node, booking));
-    }
-
-    private boolean isSimulated(NodeId node) {
-        return view.get().node(node).filter(known -> known.state().simulated()).isPresent();
     }
 
     private ReservationAnswer decide(NodeId from, Booking booking) {

@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,9 @@ public final class Reserving implements Feature {
     /** Null until the console runs: a console that cannot start must not answer the commands of a running console. */
     private @Nullable Closeable runs;
 
+    // Guarded by this.
+    private Optional<SimulatedPlans> simulated = Optional.empty();
+
     /**
      * Reserves no GPU yet.
      *
@@ -54,10 +58,17 @@ public final class Reserving implements Feature {
                         console.get(AuditLog.class),
                         console::view,
                         console.get(ConsoleFacts.class).mode(),
-                        (node, request) ->
-                                console.find(SimulatedNodes.class).flatMap(nodes -> nodes.apply(node, request)),
+                        (node, booking) -> simulated().flatMap(plans -> plans.apply(node, booking)),
                         publish))
                 : Optional.empty();
+    }
+
+    /** Simulated nodes start after the features. */
+    private synchronized Optional<SimulatedPlans> simulated() {
+        if (simulated.isEmpty()) {
+            simulated = console.find(SimulatedNodes.class).map(nodes -> SimulatedPlans.of(nodes, Instant.now()));
+        }
+        return simulated;
     }
 
     private List<Gpu> gpus() {
@@ -107,6 +118,7 @@ public final class Reserving implements Feature {
                 runs = running.startRuns();
             }
             running.look();
+            var _ = simulated();
         });
     }
 

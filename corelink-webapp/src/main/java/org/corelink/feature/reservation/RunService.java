@@ -153,7 +153,7 @@ final class RunService implements Closeable {
         return view.get().self().orElseThrow();
     }
 
-    /** Whether the console knows its GPUs and all who wait for them, which takes some seconds after its start. */
+    /** Whether the console has read its GPUs and all waiting commands, which takes some seconds after its start. */
     private boolean isReady() {
         return book.isOpen()
                 && view.get().self().filter(node -> node.state().hasReadGpus()).isPresent();
