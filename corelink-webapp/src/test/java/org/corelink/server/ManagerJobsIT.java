@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
+import org.openqa.selenium.WebElement;
 
 /** What administrators do on the pages of the manager, from the start page on, each with a few keys. */
 class ManagerJobsIT {
@@ -105,6 +106,23 @@ class ManagerJobsIT {
         eventually(() -> assertThat(server.log())
                 .contains("user=\"" + admin.name() + "\" command=\"role\" parameters=\"user=" + colleague.name()
                         + "&role=operator\" result=\"OK - "));
+    }
+
+    @Test
+    void manySessionsOfAPersonAreOneLineAndEndTogether() throws Exception {
+        for (int i = 0; i < 3; i++) {
+            try (ConsoleClient open = new ConsoleClient(URI.create(browser.origin() + "/"))) {
+                open.signIn(colleague.name(), colleague.password());
+            }
+        }
+        openPeople();
+        String row = "#person-" + colleague.name();
+        assertThat(browser.all(row + " li")).filteredOn(WebElement::isDisplayed).hasSize(1);
+        assertThat(browser.texts(row + " summary")).singleElement().asString().matches("[23] more sessions");
+        browser.find(row + " summary").click();
+        keyboard.tabTo("End all sessions of " + colleague.name());
+        keyboard.press(Keys.ENTER);
+        browser.await("no session", () -> !browser.is(row + " li"));
     }
 
     @Test

@@ -5,9 +5,10 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpSession;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -21,12 +22,18 @@ import org.corelink.console.Console;
 import org.corelink.feature.manager.SessionCommands;
 import org.corelink.feature.manager.SessionControl;
 import org.corelink.feature.manager.SessionEntry;
+import org.corelink.shared.EnumWords;
+import org.corelink.simulation.SimulatedNodes;
 import org.jspecify.annotations.Nullable;
 
 /** The page of people: role, last sign-in and sessions of each. */
 @Named
 @RequestScoped
 public class PeoplePage {
+    private static final String SIMULATED = "simulated";
+    private static final List<String> ROLES =
+            Arrays.stream(Role.values()).map(Role::roleName).toList();
+
     private final Console console;
     private final HttpServletRequest request;
     private @Nullable List<PersonLine> lines;
@@ -41,10 +48,12 @@ public class PeoplePage {
      * A line of the table.
      *
      * @param own whether it is the person who looks at the page
-     * @param state {@code "closed"} for an account that was deleted or locked, {@code "unknown"} without an answer of PAM, or {@code "open"}
+     * @param state {@code "closed"} for an account that was deleted or locked, {@code "unknown"} without an answer of PAM,
+     *     {@code "simulated"}, or {@code "open"}
      * @param role the present one; empty for none
      * @param group that grants the role; empty for none
      * @param signedIn the last sign-in; empty if there was none, or it is older than the audit log
+     * @param sessions that of this page first, then those that were used last
      */
     public record PersonLine(
             String name,
@@ -56,10 +65,8 @@ public class PeoplePage {
             List<SessionEntry> sessions) {
         /** Whether the page offers this role: not below the role of a group, nor below the own role. */
         public boolean canBe(String other) {
-            return (group.isEmpty() && !own)
-                    || Role.valueOf(other.toUpperCase(Locale.ROOT))
-                                    .compareTo(Role.valueOf(role.toUpperCase(Locale.ROOT)))
-                            >= 0;
+            return !state.equals(SIMULATED)
+                    && ((group.isEmpty() && !own) || ROLES.indexOf(other) >= ROLES.indexOf(role));
         }
     }
 
@@ -67,8 +74,12 @@ public class PeoplePage {
     public List<PersonLine> getLines() throws InterruptedException {
         List<PersonLine> known = lines;
         if (known == null) {
+            String own = getOwnSession();
             Map<String, List<SessionEntry>> sessions =
                     SessionCommands.listed(console.get(SessionControl.class)).stream()
+                            .sorted(Comparator.comparing((SessionEntry session) ->
+                                            !session.id().equals(own))
+                                    .thenComparing(SessionEntry::idle))
                             .collect(Collectors.groupingBy(SessionEntry::user));
             known = console.get(People.class).all().stream()
                     .map(person -> line(person, sessions.getOrDefault(person.name(), List.of())))
@@ -78,11 +89,24 @@ public class PeoplePage {
         return known;
     }
 
+    /** The same, and then the users of simulated nodes. They have no accounts, so their roles cannot be changed. */
+    public List<PersonLine> getRows() throws InterruptedException {
+        List<String> users = console.find(SimulatedNodes.class).isPresent() ? SimulatedNodes.USERS : List.of();
+        List<PersonLine> rows = new ArrayList<>(getLines());
+        for (int i = 0; i < users.size(); i++) {
+            if (!unlisted(users.get(i)).isEmpty()) {
+                String role = ROLES.get(Math.max(0, ROLES.size() - 1 - i));
+                rows.add(new PersonLine(users.get(i), false, SIMULATED, role, "", "", List.of()));
+            }
+        }
+        return rows;
+    }
+
     private PersonLine line(Person person, List<SessionEntry> sessions) {
         return new PersonLine(
                 person.name(),
                 person.name().equals(request.getRemoteUser()),
-                person.state().name().toLowerCase(Locale.ROOT),
+                EnumWords.of(person.state()),
                 person.grant().map(grant -> grant.role().roleName()).orElse(""),
                 person.grant().filter(RoleGrant::isByGroup).map(RoleGrant::name).orElse(""),
                 person.signedIn().map(Quantity::time).orElse(""),
@@ -118,7 +142,7 @@ public class PeoplePage {
 
     /** All roles, the least first. */
     public List<String> getRoles() {
-        return Arrays.stream(Role.values()).map(Role::roleName).toList();
+        return ROLES;
     }
 
     /** The id of the session that looks at the page. */
