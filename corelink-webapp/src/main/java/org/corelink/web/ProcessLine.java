@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Cell;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param type what it uses the GPU for
  * @param memory of the GPU that it uses
  * @param user who runs it
- * @param since for how long it has been running
+ * @param seconds for how long it has been running; null if that is unknown
  * @param program its name
  * @param command its command line
  * @param container that it runs in
@@ -36,7 +35,7 @@ public record ProcessLine(
         String type,
         String memory,
         String user,
-        String since,
+        @Nullable Long seconds,
         String program,
         String command,
         String container,
@@ -49,9 +48,7 @@ public record ProcessLine(
                 inWords(process.type()),
                 memory == null ? Cell.UNKNOWN.text() : Quantity.gib(memory) + " GB",
                 or(process.owner().user()),
-                Optional.ofNullable(state.runningSeconds(process))
-                        .map(Quantity::age)
-                        .orElse(Cell.UNKNOWN.text()),
+                state.runningSeconds(process),
                 or(state.title(process)),
                 or(process.owner().command()),
                 or(process.owner().container()),
@@ -74,6 +71,10 @@ public record ProcessLine(
     /** Whether the process runs in a container of the user, perhaps as root. */
     public boolean isAttributed() {
         return !evidence.isEmpty();
+    }
+
+    public String age() {
+        return seconds == null ? Cell.UNKNOWN.text() : Quantity.age(seconds);
     }
 
     /** Whether its user is known. */

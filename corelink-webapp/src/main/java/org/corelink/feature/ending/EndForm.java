@@ -4,17 +4,15 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.corelink.auth.FormToken;
 import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.PersonRequest;
 import org.corelink.auth.Role;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
 import org.corelink.auth.pam.LoginDefinitions;
-import org.corelink.cluster.Quantity;
 import org.corelink.exec.RunningProcess;
 import org.corelink.feature.ending.EndedProcess.EndedLine;
 import org.corelink.web.ProcessLine;
@@ -32,9 +30,6 @@ public class EndForm {
 
     /** A person who ends a shorter program by mistake loses little. */
     private static final int LONG_HOURS = 4;
-
-    /** From two hours on, as {@link Quantity#age} writes it. */
-    private static final Pattern AGE = Pattern.compile("([0-9]{1,6}) ([hd])");
 
     private final HttpServletRequest request;
     private final long firstPerson;
@@ -71,18 +66,15 @@ public class EndForm {
 
     /** For how long a process has been running whose end needs a second click: {@code "2 days"}; empty for a shorter one. */
     public String longAge(ProcessLine process) {
-        return inWords(process.since());
+        Long seconds = process.seconds();
+        return seconds == null ? "" : inWords(Duration.ofSeconds(seconds));
     }
 
-    static String inWords(String age) {
-        Matcher parts = AGE.matcher(age);
-        if (!parts.matches()) {
-            return "";
+    static String inWords(Duration age) {
+        if (age.toDays() > 1) {
+            return age.toDays() + " days";
         }
-        boolean isDays = parts.group(2).equals("d");
-        return isDays || Integer.parseInt(parts.group(1)) >= LONG_HOURS
-                ? parts.group(1) + (isDays ? " days" : " hours")
-                : "";
+        return age.toHours() < LONG_HOURS ? "" : age.toHours() + " hours";
     }
 
     public String getToken() {

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EndCommandTest {
     private static final ProcessLine OF_ANNA =
-            new ProcessLine("4711", "compute", "1 GiB", "anna", "2 min", "train.py", "n/a", "n/a", null, "");
+            new ProcessLine("4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", null, "");
 
     @Test
     void ownProcessHasACommand() {

@@ -2,6 +2,7 @@ package org.corelink.feature.ending;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.corelink.exec.RunningProcess;
 import org.corelink.web.ProcessLine;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ class EndFormTest {
     private static final long FIRST_PERSON = 1_000;
 
     private static ProcessLine process(RunningProcess running) {
-        return new ProcessLine("4711", "compute", "1 GiB", "anna", "2 min", "train.py", "n/a", "n/a", running, "");
+        return new ProcessLine("4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", running, "");
     }
 
     @ParameterizedTest
@@ -38,7 +39,7 @@ class EndFormTest {
                 "compute",
                 "1 GiB",
                 "anna",
-                "2 min",
+                120L,
                 "train.py",
                 "n/a",
                 "c8d70c5b84b6",
@@ -54,8 +55,8 @@ class EndFormTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2 d, 2 days", "30 d, 30 days", "47 h, 47 hours", "4 h, 4 hours", "3 h, ''", "59 min, ''", "n/a, ''"})
-    void onlyLongProgramsNeedASecondClick(String age, String words) {
+    @CsvSource({"P2D, 2 days", "P30D, 30 days", "PT47H59M, 47 hours", "PT4H, 4 hours", "PT3H59M, ''", "PT59M, ''"})
+    void onlyLongProgramsNeedASecondClick(Duration age, String words) {
         assertThat(EndForm.inWords(age)).isEqualTo(words);
     }
 }
