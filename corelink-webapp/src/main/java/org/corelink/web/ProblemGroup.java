@@ -30,13 +30,26 @@ import org.corelink.search.Query;
 public record ProblemGroup(
         ProblemKind kind, List<NodeView> nodes, String shared, String link, boolean open, String key) {
     /** From this number of nodes, pages show an equal problem once. */
-    public static final int MANY = 6;
+    static final int MANY = 6;
 
     /** Searches for these columns look for problems. All others look for nodes, which must be in sight. */
     private static final Set<Column> OF_PROBLEMS = Set.of(Column.PROBLEM, Column.TROUBLE, Column.STATE);
 
     public ProblemGroup {
         nodes = List.copyOf(nodes);
+    }
+
+    /** The lines in their order, each in a list of its own. Lines of many nodes with the same title share one, at the place of the first. */
+    public static <T> List<List<T>> together(List<T> lines, Function<T, String> title, Function<T, String> node) {
+        Map<String, List<T>> many =
+                lines.stream().collect(Collectors.groupingBy(title, HashMap::new, Collectors.toList()));
+        many.remove("");
+        many.values().removeIf(same -> same.stream().map(node).distinct().count() < MANY);
+        Set<String> listed = new HashSet<>();
+        return lines.stream()
+                .filter(line -> !many.containsKey(title.apply(line)) || listed.add(title.apply(line)))
+                .map(line -> many.getOrDefault(title.apply(line), List.of(line)))
+                .toList();
     }
 
     /** The groups of a sorted list, by node. Equal nodes of the whole list are no group: it would hide everything. */

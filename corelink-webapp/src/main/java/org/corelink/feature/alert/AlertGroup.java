@@ -1,10 +1,7 @@
 package org.corelink.feature.alert;
 
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.corelink.feature.alert.AlertsPage.AlertLine;
 import org.corelink.web.ProblemGroup;
@@ -22,27 +19,19 @@ public record AlertGroup(AlertLine line, List<AlertLine> parts) {
 
     /** These alerts in their order. Equal ones of many nodes stand at the place of the first. */
     static List<AlertGroup> of(List<AlertLine> alerts) {
-        Map<List<Object>, List<AlertLine>> equal = alerts.stream()
-                .collect(Collectors.groupingBy(
-                        line -> List.of(line.title(), line.silent()), LinkedHashMap::new, Collectors.toList()));
-        List<AlertGroup> groups = new ArrayList<>();
-        for (List<AlertLine> same : equal.values()) {
-            long nodes = same.stream().map(AlertLine::host).distinct().count();
-            if (nodes < ProblemGroup.MANY) {
-                same.forEach(line -> groups.add(new AlertGroup(line, List.of())));
-            } else {
-                groups.add(new AlertGroup(joined(nodes, same), same));
-            }
-        }
-        return groups;
+        return ProblemGroup.together(alerts, line -> line.title() + " " + line.silent(), AlertLine::host).stream()
+                .map(same -> same.size() == 1
+                        ? new AlertGroup(same.getFirst(), List.of())
+                        : new AlertGroup(joined(same), same))
+                .toList();
     }
 
-    private static AlertLine joined(long nodes, List<AlertLine> same) {
+    private static AlertLine joined(List<AlertLine> same) {
         AlertLine first =
                 same.stream().min(Comparator.comparing(AlertLine::start)).orElseThrow();
         return new AlertLine(
                 same.stream().map(AlertLine::key).collect(Collectors.joining(",")),
-                nodes + " nodes",
+                same.stream().map(AlertLine::host).distinct().count() + " nodes",
                 "",
                 first.title(),
                 first.title(),

@@ -2,12 +2,9 @@ package org.corelink.feature.event;
 
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.web.ProblemGroup;
 import org.jspecify.annotations.Nullable;
@@ -32,21 +29,10 @@ public record EqualIncidents(IncidentLine line, List<IncidentLine> parts) {
 
     /** These incidents in their order. The same one of many nodes stands at the place of the first. */
     static List<EqualIncidents> of(List<NodeIncident> incidents) {
-        Map<String, List<NodeIncident>> equal = incidents.stream()
-                .collect(Collectors.groupingBy(NodeIncident::title, LinkedHashMap::new, Collectors.toList()));
-        equal.values().removeIf(same -> same.getFirst().title().isEmpty() || count(same) < ProblemGroup.MANY);
-        return incidents.stream()
-                .flatMap(incident -> {
-                    List<NodeIncident> same = equal.getOrDefault(incident.title(), List.of());
-                    return same.isEmpty()
-                            ? Stream.of(new EqualIncidents(incident.line(), List.of()))
-                            : same.getFirst().equals(incident) ? Stream.of(joined(same)) : Stream.empty();
-                })
+        return ProblemGroup.together(incidents, NodeIncident::title, NodeIncident::node).stream()
+                .map(same ->
+                        same.size() == 1 ? new EqualIncidents(same.getFirst().line(), List.of()) : joined(same))
                 .toList();
-    }
-
-    private static long count(List<NodeIncident> incidents) {
-        return incidents.stream().map(NodeIncident::node).distinct().count();
     }
 
     private static EqualIncidents joined(List<NodeIncident> same) {
@@ -55,7 +41,7 @@ public record EqualIncidents(IncidentLine line, List<IncidentLine> parts) {
         boolean hasEnded = lines.stream().noneMatch(line -> line.end() == null);
         IncidentLine all = first.line()
                 .ofMany(
-                        count(same),
+                        same.stream().map(NodeIncident::node).distinct().count(),
                         first.node(),
                         first.title(),
                         farthest(lines, IncidentLine::start, Comparator.reverseOrder()),

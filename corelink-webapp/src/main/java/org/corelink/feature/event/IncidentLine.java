@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
@@ -53,6 +54,8 @@ public record IncidentLine(
 
     private static final String GPU = "^GPUs? [0-9]+(, [0-9]+)*+:? ?";
 
+    private static final Pattern GPU_STATE = Pattern.compile("GPU ([a-z]+)");
+
     private static final Pattern CHECK = Pattern.compile("\\b[Cc]heck the .*");
 
     /** Names of ports and folders keep their letters. */
@@ -71,7 +74,7 @@ public record IncidentLine(
                 address(NodePage.address(node.id()), first(gpus), null),
                 card.level(),
                 "",
-                sentence(worst.text()),
+                named(card.kind().title(), worst.text()),
                 card.start(),
                 null,
                 step,
@@ -151,6 +154,19 @@ public record IncidentLine(
     /** Without the numbers of GPUs at the beginning, which the line has already. */
     static String withoutGpus(String text) {
         return text.replaceFirst(GPU, "");
+    }
+
+    /** The text of an open problem. That of a GPU has its short name, as in the past: {@code "GPU hot at 92 °C"}. */
+    static String named(String title, String text) {
+        String rest = withoutGpus(text);
+        Matcher state = GPU_STATE.matcher(title);
+        if (rest.equals(text) || !state.matches()) {
+            return sentence(text);
+        }
+        if (rest.contains(state.group(1))) {
+            return "GPU " + rest;
+        }
+        return title + (rest.startsWith("at ") ? " " : ": ") + rest;
     }
 
     private static String sentence(String text) {

@@ -51,4 +51,15 @@ class IncidentLineTest {
         assertThat(text(EventKind.PROBLEM, null, "mlx5_0/1 at 100 instead of 400 Gbit/s"))
                 .startsWith("mlx5_0/1 at 100");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        GPU lost      | GPU 3 lost                | GPU lost
+        GPU hot       | GPU 1 at 92 °C, throttled | GPU hot at 92 °C, throttled
+        GPU fails     | GPU 1: Unknown Error      | GPU fails: Unknown Error
+        disk full     | /data nearly full         | /data nearly full
+        """)
+    void openProblemOfAGpuHasItsShortName(String title, String text, String shown) {
+        assertThat(IncidentLine.named(title, text)).isEqualTo(shown);
+    }
 }
