@@ -176,7 +176,7 @@ public final class SignIn {
             }
         }
 
-        /** Asks what PAM asks others, if it has asked nothing. */
+        /** Shows the usual prompt of PAM, if this sign-in has had none. */
         void askAsUsual() throws InterruptedException {
             PamPrompt usual = usualPrompt;
             if (usual != null && !isAsked && !person.equals(Prompter.NOBODY)) {

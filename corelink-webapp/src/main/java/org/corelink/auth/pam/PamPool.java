@@ -19,7 +19,7 @@ import org.corelink.shared.Impure;
  * Limits concurrent PAM requests: {@value #THREADS} sign-ins run, {@value #QUEUE} wait, and further sign-ins are
  * refused at once. Account reviews have a separate lane, so a flood of sign-ins cannot keep a locked user signed in.
  *
- * <p>While a sign-in waits for its person, such as for a code, another one gets its place.
+ * <p>A sign-in gives up its place while it waits for its person, such as for a code.
  *
  * <p>PAM is native code that blocks: the threads are platform threads. One that does not come back within
  * {@link #DEADLINE} is given up, and its place is lost as long as it hangs.
@@ -149,7 +149,7 @@ public final class PamPool implements AccountCheck {
             return atPerson ? deadline.toNanos() : resumedNanos + deadline.toNanos() - System.nanoTime();
         }
 
-        /** Another sign-in gets the place of one that waits for its person. */
+        /** A sign-in gives up its place while it waits for its person. */
         private Optional<String> prompt(PamPrompt prompt) throws InterruptedException {
             setAtPerson(true);
             try {

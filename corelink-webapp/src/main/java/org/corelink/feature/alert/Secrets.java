@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Hides what follows the host in the addresses of channels, because whoever knows it can write to the channel. */
+/** Hides the path in the addresses of channels, because it is the permission to write to the channel. */
 public final class Secrets {
     private static final String HIDDEN = "...";
     private static final Pattern ADDRESS =
