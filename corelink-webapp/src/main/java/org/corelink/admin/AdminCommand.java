@@ -1,5 +1,6 @@
 package org.corelink.admin;
 
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.corelink.admin.AdminCommand.Arguments.InvalidArgumentException;
+import org.corelink.admin.AdminCommand.Parameter.Kind;
 import org.corelink.auth.Role;
 import org.corelink.files.TypedText;
 import org.jspecify.annotations.Nullable;
@@ -85,23 +87,42 @@ public record AdminCommand(
      *
      * @param name in addresses and forms
      * @param required whether the command makes no sense without it
-     * @param flag whether it needs no value
      * @param meaning what it stands for, in words
      */
-    public record Parameter(String name, boolean required, boolean flag, String meaning) {
+    public record Parameter(String name, boolean required, Kind kind, String meaning) {
+        /** A text has any length, and stays as it was typed. A secret is a text that the audit log leaves out. */
+        public enum Kind {
+            WORD,
+            FLAG,
+            TEXT,
+            SECRET
+        }
+
         /** One that must be given. */
         public static Parameter required(String name, String meaning) {
-            return new Parameter(name, true, false, meaning);
+            return new Parameter(name, true, Kind.WORD, meaning);
         }
 
         /** One that may be left out. */
         public static Parameter optional(String name, String meaning) {
-            return new Parameter(name, false, false, meaning);
+            return new Parameter(name, false, Kind.WORD, meaning);
         }
 
         /** One that is on if it is given, with or without a value. */
         public static Parameter flag(String name, String meaning) {
-            return new Parameter(name, false, true, meaning);
+            return new Parameter(name, false, Kind.FLAG, meaning);
+        }
+
+        public static Parameter text(String name, String meaning) {
+            return new Parameter(name, false, Kind.TEXT, meaning);
+        }
+
+        public static Parameter secret(String name, String meaning) {
+            return new Parameter(name, false, Kind.SECRET, meaning);
+        }
+
+        boolean flag() {
+            return kind == Kind.FLAG;
         }
     }
 
@@ -139,10 +160,20 @@ public record AdminCommand(
      * @param done whether the command did what was asked
      * @param message one line; control characters become spaces, so that nothing in it looks like another line
      * @param body further lines, each ended by a line feed; perhaps empty
+     * @param audit the message for the audit log
      */
-    public record CommandResult(boolean done, String message, String body) {
+    public record CommandResult(boolean done, String message, String body, String audit) {
         public CommandResult {
             message = message.replaceAll("\\p{Cntrl}", " ");
+        }
+
+        public CommandResult(boolean done, String message, String body) {
+            this(done, message, body, message);
+        }
+
+        /** The same with another message for the audit log, because its own can quote a secret. */
+        public CommandResult audited(String other) {
+            return new CommandResult(done, message, body, other);
         }
 
         public static CommandResult ok(String message) {
@@ -172,12 +203,18 @@ public record AdminCommand(
     }
 
     /**
+     * The person who calls a command.
+     *
+     * @param origin the address by which the person reaches this console, without a slash at its end: {@code https://gpu-1.lan}
+     */
+    public record Caller(String user, ZoneId zone, String origin) {}
+
+    /**
      * What a command was called with: known parameters, each at most once, none empty or unreasonably long.
      *
      * @param values by name, sorted
-     * @param origin the address by which the caller reaches this console, without a slash at its end: {@code https://gpu-1.lan}
      */
-    public record Arguments(Map<String, String> values, String origin) {
+    public record Arguments(Map<String, String> values, Caller caller) {
         /** Longer values than any name or id. */
         static final int MAX_LENGTH = 200;
 
@@ -188,32 +225,32 @@ public record AdminCommand(
          *
          * @throws InvalidArgumentException if the command does not know one, needs one more, or got one twice
          */
-        public static Arguments of(AdminCommand command, Map<String, List<String>> given, String origin)
+        public static Arguments of(AdminCommand command, Map<String, List<String>> given, Caller caller)
                 throws InvalidArgumentException {
             Map<String, String> values = new TreeMap<>();
             for (Map.Entry<String, List<String>> entry : given.entrySet()) {
                 String name = entry.getKey();
-                if (command.parameters().stream()
-                        .noneMatch(known -> known.name().equals(name))) {
-                    throw new InvalidArgumentException("Unknown parameter [" + cut(name) + "] of [" + command.name()
-                            + "]; it is called as " + command.usage());
-                }
+                Parameter parameter = command.parameters().stream()
+                        .filter(known -> known.name().equals(name))
+                        .findFirst()
+                        .orElseThrow(() -> new InvalidArgumentException("Unknown parameter [" + cut(name) + "] of ["
+                                + command.name() + "]; it is called as " + command.usage()));
                 if (entry.getValue().size() != 1) {
                     throw new InvalidArgumentException("Parameter [" + name + "] must be given once");
                 }
-                String value = TypedText.field(entry.getValue().getFirst());
-                if (value.length() > MAX_LENGTH) {
+                boolean isText = parameter.kind() == Kind.TEXT || parameter.kind() == Kind.SECRET;
+                String typed = entry.getValue().getFirst();
+                String value = isText ? typed : TypedText.field(typed);
+                if (!isText && value.length() > MAX_LENGTH) {
                     throw new InvalidArgumentException(
                             "Parameter [" + name + "] must have at most " + MAX_LENGTH + " characters");
                 }
-                boolean flag = command.parameters().stream()
-                        .anyMatch(known -> known.flag() && known.name().equals(name));
-                if (flag ? !OFF.contains(value.toLowerCase(Locale.ROOT)) : !value.isEmpty()) {
+                if (parameter.flag() ? !OFF.contains(value.toLowerCase(Locale.ROOT)) : !value.isEmpty()) {
                     values.put(name, value);
                 }
             }
             requireAll(command, values);
-            return new Arguments(values, origin);
+            return new Arguments(values, caller);
         }
 
         private static String cut(String name) {
@@ -232,6 +269,11 @@ public record AdminCommand(
 
         public Optional<String> get(String name) {
             return Optional.ofNullable(values.get(name));
+        }
+
+        /** The value of a parameter; empty if it was left out. */
+        public String text(Parameter parameter) {
+            return values.getOrDefault(parameter.name(), "");
         }
 
         /** The value of a parameter that is required. */

@@ -14,7 +14,7 @@ import org.corelink.web.AdminForm;
 
 /** Runs a command of the manager for the form of another page, which shows the result. */
 @Impure
-public final class CommandForm extends FormServlet {
+public class CommandForm extends FormServlet {
     private static final long serialVersionUID = 1L;
 
     private final String command;
@@ -44,10 +44,12 @@ public final class CommandForm extends FormServlet {
                 AdminForm.refuse(request, answer.message());
             }
         }
-        // The form can be on a page with a search, or with a readable address.
-        String root = request.getContextPath() + "/";
+        response.sendRedirect(back(request), HttpServletResponse.SC_SEE_OTHER);
+    }
+
+    /** The page of the form. It can have a search, or a readable address. */
+    protected String back(HttpServletRequest request) {
         String back = new ReturnAddress(request.getContextPath()).ofReferer(request.getHeader("Referer"));
-        response.sendRedirect(
-                back.equals(root) ? request.getContextPath() + page : back, HttpServletResponse.SC_SEE_OTHER);
+        return back.equals(request.getContextPath() + "/") ? request.getContextPath() + page : back;
     }
 }

@@ -1,15 +1,19 @@
 package org.corelink.admin;
 
 import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpSession;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.corelink.admin.AdminCommand.Caller;
 import org.corelink.admin.AdminCommand.CommandResult;
 import org.corelink.admin.AdminCommand.Effect;
+import org.corelink.admin.AdminCommand.Parameter;
 import org.corelink.auth.AuditLog;
 import org.corelink.auth.AuditLog.AuditEvent;
 import org.corelink.auth.FormToken;
@@ -19,6 +23,7 @@ import org.corelink.auth.Permission.Verdict;
 import org.corelink.auth.StepUp;
 import org.corelink.shared.Impure;
 import org.corelink.web.AdminForm;
+import org.corelink.web.ReaderZone;
 
 /**
  * Where every command passes, from the text interface and from the page: it asks whether the person may, runs the command, and
@@ -27,6 +32,7 @@ import org.corelink.web.AdminForm;
 @Impure
 public final class CommandRunner {
     private static final System.Logger LOG = System.getLogger(CommandRunner.class.getName());
+    private static final String WAITING = WaitingForm.class.getName();
 
     private final Commands commands;
     private final Permission permission;
@@ -80,9 +86,11 @@ public final class CommandRunner {
         if (verdict == Verdict.PASSWORD_NEEDED && command.effect().isPasswordNeeded()) {
             return new Outcome.PasswordNeeded();
         }
-        Set<String> known =
-                command.parameters().stream().map(AdminCommand.Parameter::name).collect(Collectors.toSet());
-        return note(request, name, known, given, run(request, command, given));
+        Set<String> shown = command.parameters().stream()
+                .filter(parameter -> parameter.kind() != Parameter.Kind.SECRET)
+                .map(Parameter::name)
+                .collect(Collectors.toSet());
+        return note(request, name, shown, given, run(request, command, given));
     }
 
     /**
@@ -90,14 +98,31 @@ public final class CommandRunner {
      */
     public Outcome serveForm(HttpServletRequest request, String name) throws InterruptedException {
         Optional<String> problem = stepUp.problem(request);
+        Map<String, List<String>> fields = withPasswords(request.getSession(), fields(request));
         Outcome outcome = problem.isEmpty()
-                ? serve(request, name, fields(request))
+                ? serve(request, name, fields)
                 : admits(request) ? new Outcome.PasswordNeeded() : new Outcome.Denied();
         if (outcome instanceof Outcome.PasswordNeeded) {
             request.getSession()
                     .setAttribute(AdminForm.QUESTION, PasswordQuestion.of(request, name, problem.orElse(null)));
+            request.getSession().setAttribute(WAITING, new WaitingForm(fields));
         }
         return outcome;
+    }
+
+    /** The form that waits for the person's password. The page repeats it without its own passwords, so the session keeps these. */
+    private record WaitingForm(Map<String, List<String>> fields) {}
+
+    private static Map<String, List<String>> withPasswords(HttpSession session, Map<String, List<String>> fields) {
+        if (session.getAttribute(WAITING) instanceof WaitingForm(Map<String, List<String>> whole)) {
+            Map<String, List<String>> repeated = new HashMap<>(whole);
+            repeated.keySet().removeIf(PasswordQuestion::isPassword);
+            if (repeated.equals(fields)) {
+                session.removeAttribute(WAITING);
+                return whole;
+            }
+        }
+        return fields;
     }
 
     /** Whether the person may look at what the manager shows by itself. */
@@ -111,29 +136,29 @@ public final class CommandRunner {
             String origin = address.substring(
                             0, address.length() - request.getRequestURI().length())
                     + request.getContextPath();
-            return commands.run(command, given, origin);
+            return commands.run(command, given, new Caller(request.getRemoteUser(), ReaderZone.of(request), origin));
         } catch (RuntimeException e) {
             LOG.log(System.Logger.Level.ERROR, "the command " + command.name() + " failed", e);
             return CommandResult.failed("CoreLink has made a mistake; its log tells more");
         }
     }
 
-    /** Notes the command with the values of its parameters. A value that it does not know may be a password. */
+    /** Notes the command with the values of these parameters. Any other value is a secret, or may be a password. */
     private Outcome note(
             HttpServletRequest request,
             String name,
-            Set<String> known,
+            Set<String> shown,
             Map<String, List<String>> given,
             CommandResult answer) {
         // What a caller chooses stands in values: keys are not quoted.
         String parameters = given.entrySet().stream()
                 .map(parameter -> parameter.getKey() + "="
-                        + (known.contains(parameter.getKey()) ? String.join(",", parameter.getValue()) : "..."))
+                        + (shown.contains(parameter.getKey()) ? String.join(",", parameter.getValue()) : "..."))
                 .collect(Collectors.joining("&"));
         audit.record(AuditEvent.of("manager", request.getRemoteAddr(), request.getRemoteUser())
                 .with("command", name)
                 .with("parameters", parameters)
-                .with("result", answer.firstLine()));
+                .with("result", new CommandResult(answer.done(), answer.audit(), "").firstLine()));
         return new Outcome.Answered(answer);
     }
 

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.corelink.admin.AdminCommand.Arguments;
 import org.corelink.admin.AdminCommand.Arguments.InvalidArgumentException;
+import org.corelink.admin.AdminCommand.Caller;
 import org.corelink.admin.AdminCommand.CommandResult;
 
 /**
@@ -21,14 +22,10 @@ public record Commands(List<AdminCommand> all) {
         return all.stream().filter(command -> command.name().equals(name)).findFirst();
     }
 
-    /**
-     * Runs a command with the parameters of a request.
-     *
-     * @param origin the address by which the caller reaches this console, without a slash at its end: {@code https://gpu-1.lan}
-     */
-    public CommandResult run(AdminCommand command, Map<String, List<String>> given, String origin) {
+    /** Runs a command with the parameters of a request. */
+    public CommandResult run(AdminCommand command, Map<String, List<String>> given, Caller caller) {
         try {
-            return command.action().run(Arguments.of(command, given, origin));
+            return command.action().run(Arguments.of(command, given, caller));
         } catch (InvalidArgumentException e) {
             return CommandResult.failed(e.getMessage());
         }

@@ -30,12 +30,17 @@ public record PasswordQuestion(
     /** Name of the field with the answer to {@link #prompt}. */
     public static final String ANSWER = "answer";
 
+    /** Whether a field has a password, which no page may repeat: {@code password}, {@code smtp-password}. */
+    public static boolean isPassword(String field) {
+        return field.endsWith(PASSWORD);
+    }
+
     /** The question for the form of a request. */
     public static PasswordQuestion of(HttpServletRequest request, String subject, @Nullable String problem) {
         Map<String, String> fields = new LinkedHashMap<>();
         request.getParameterMap().forEach((name, values) -> fields.put(name, values[0]));
         fields.remove(FormToken.NAME);
-        fields.remove(PASSWORD);
+        fields.keySet().removeIf(PasswordQuestion::isPassword);
         fields.remove(ANSWER);
         String action = request.getServletPath() + Objects.requireNonNullElse(request.getPathInfo(), "");
         return new PasswordQuestion(subject, action, fields, problem, SignInDialogs.prompt(request));

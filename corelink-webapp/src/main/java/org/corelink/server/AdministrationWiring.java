@@ -40,6 +40,7 @@ final class AdministrationWiring {
                 login.permission(),
                 console.get(StepUp.class),
                 login.audit());
+        console.add(CommandRunner.class, runner);
     }
 
     /** Adds all servlets. */

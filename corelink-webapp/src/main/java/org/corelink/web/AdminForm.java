@@ -4,6 +4,7 @@ import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.corelink.auth.FormToken;
@@ -77,11 +78,21 @@ public class AdminForm {
         }
     }
 
-    private Optional<RefusedForm> refused(String form) {
+    private RefusedForm refused() {
         if (refused == null) {
             refused = PersonRequest.take(request, REFUSED) instanceof RefusedForm last ? last : RefusedForm.NONE;
         }
-        return Optional.of(refused).filter(last -> last.name().equals(form));
+        return refused;
+    }
+
+    private Optional<RefusedForm> refused(String form) {
+        return Optional.of(refused()).filter(last -> last.name().equals(form));
+    }
+
+    /** The result of the last form, unless it is a reason that the form of one of these actions shows itself. */
+    public String resultExcept(List<String> actions) {
+        String last = getResult();
+        return actions.contains(refused().fields().getOrDefault("action", "")) ? "" : last;
     }
 
     /** Why a form, such as {@code "add"} or {@code "wait heat"}, was not accepted; empty if it was. */

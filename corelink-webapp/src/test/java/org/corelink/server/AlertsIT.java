@@ -11,6 +11,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -90,6 +91,40 @@ class AlertsIT {
             Files.writeString(file, "name lab\nnonsense line\n");
             await(viewer, "line 2: \"nonsense\" is unknown");
             assertThat(viewer.get("alerts.xhtml").body()).contains("webhook " + address + "...");
+        } finally {
+            receiver.stop(0);
+        }
+    }
+
+    @Test
+    void secretsOfFormsAndScriptsStayOutOfTheAuditLog() throws Exception {
+        HttpServer receiver = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        receiver.createContext("/", exchange -> {
+            exchange.sendResponseHeaders(204, -1);
+            exchange.close();
+        });
+        receiver.start();
+        String address = "http://localhost:" + receiver.getAddress().getPort() + "/";
+        try (EmbeddedTomcat server = ConsoleInProcess.start(folder, new AccountOfEachRole(PASSWORD), _ -> {});
+                ConsoleClient admin = client(server, "admin")) {
+            post(admin, "add", Map.of("type", "webhook", "target", address + "s3cret"));
+            assertThat(post(admin, "save", "text", "s3cret").body()).containsOnlyOnce("\"s3cret\" is unknown");
+            post(
+                    admin,
+                    "add",
+                    Map.of("type", "mail", "target", "a@b", "server", "localhost", "smtp-password", "s3cret"));
+            String basic = Base64.getEncoder().encodeToString(("admin:" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+            Map<String, String> script = Map.of("action", "remove", "channel", "webhook " + address + "...");
+            assertThat(admin.post("manager/text/alert", script, "Authorization", "Basic " + basic)
+                            .body())
+                    .isEqualTo("OK - The channel is removed.\n");
+            eventually(() -> assertThat(Files.readString(folder.resolve("data/audit.log")))
+                    .contains(
+                            "result=\"OK - saved, webhook " + address + "... accepted\"",
+                            "result=\"FAIL - not valid\"",
+                            "smtp-password=...",
+                            "result=\"OK - webhook " + address + "... removed\"")
+                    .doesNotContain("s3cret"));
         } finally {
             receiver.stop(0);
         }

@@ -23,11 +23,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.corelink.testing.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.openqa.selenium.Keys;
 
 /** The manager as scripts and people use it, with real Linux accounts. */
 class ManagerIT {
@@ -460,6 +462,35 @@ class ManagerIT {
                     "no further question",
                     () -> browser.texts(".verdict p").getFirst().contains("reloaded"));
             assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    /** No mail server listens, so the test message fails. */
+    @Tag("release")
+    @Test
+    void passwordOfAMailServerWaitsInTheSessionForThatOfThePerson() throws Exception {
+        Path file = folder.resolve("data/alerts");
+        try (TestBrowser browser = new TestBrowser(server.port())) {
+            browser.signIn("alerts", admin);
+            ageOfPasswords(Duration.ofMinutes(6));
+            browser.open("alerts");
+            browser.find("#new-channel [name=target]").sendKeys("ops@lab.example");
+            browser.find("#new-channel [name=server]").sendKeys("localhost:" + FreePorts.pair());
+            browser.find("#new-channel [name=user]").sendKeys("corelink");
+            browser.find("#new-channel [name=smtp-password]").sendKeys("s3cret", Keys.ENTER);
+            browser.await("the question", () -> browser.is(".pending"));
+            assertThat(browser.is(".pending [name=smtp-password]")).isFalse();
+            browser.find(".pending [name=password]").sendKeys("wrong", Keys.ENTER);
+            browser.await("the message", () -> browser.is(".pending .message"));
+            browser.find(".pending [name=password]").clear();
+            browser.find(".pending [name=password]").sendKeys(admin.password(), Keys.ENTER);
+            browser.await(
+                    "the result", () -> browser.texts(".result").toString().contains("The channel is added."));
+            String passwordFile = Files.readString(file).strip().replaceFirst(".*password-file=", "");
+            assertThat(file.resolveSibling(passwordFile)).hasContent("s3cret");
+            assertThat(server.log()).doesNotContain("s3cret");
+        } finally {
+            Files.deleteIfExists(file);
         }
     }
 

@@ -1,7 +1,12 @@
 package org.corelink.feature.alert;
 
 import jakarta.servlet.http.HttpServlet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.corelink.admin.AdminCommand;
+import org.corelink.admin.AdminCommand.CommandResult;
+import org.corelink.admin.CommandRunner;
 import org.corelink.console.Console;
 import org.corelink.feature.Feature;
 import org.corelink.node.HostReading;
@@ -10,22 +15,35 @@ import org.corelink.shared.Impure;
 /** Alerts, and the messages that channels and users get. */
 @Impure
 public final class Alerts implements Feature {
+    static final String PAGE = "/alerts";
+
     private final Console console;
     private final AlertService service;
+    private final AlertCommand command;
 
     /** @param service is running */
     public Alerts(Console console, AlertService service) {
         this.console = console;
         this.service = console.add(AlertService.class, service);
+        command = new AlertCommand(service, console::view);
+    }
+
+    @Override
+    public List<AdminCommand> commands() {
+        return List.of(command.command(), new ReportCommand(service).command());
+    }
+
+    /** The result of a change of the file. The audit log does not get the problem, which can quote the address of a channel. */
+    static CommandResult edited(Optional<String> problem, String success) {
+        return problem.map(reason -> CommandResult.failed(reason).audited("not valid"))
+                .orElse(CommandResult.ok(success).audited("saved"));
     }
 
     @Override
     public Map<String, HttpServlet> servlets() {
         return Map.of(
-                AlertServlet.PATH,
-                new AlertServlet(console),
-                ReportServlet.PATH,
-                new ReportServlet(console),
+                AlertForm.PATH,
+                new AlertForm(command, console.get(CommandRunner.class)),
                 PersonalServlet.PATH,
                 new PersonalServlet(console));
     }

@@ -97,12 +97,13 @@ final class DisplayCommands {
             throw new InvalidArgumentException("[name] must be 1 to 40 letters, digits, dots, hyphens and underscores");
         }
         int days = days(arguments.get(DAYS.name()).orElse(Integer.toString(USUAL_DAYS)));
-        String page = page(arguments.get(PAGE.name()).orElse("/"), arguments.origin());
+        String page =
+                page(arguments.get(PAGE.name()).orElse("/"), arguments.caller().origin());
         try {
             String path = displays.createDisplay(name, page, Duration.ofDays(days));
             return CommandResult.ok(
                     "Created display link [" + name + "] for " + days + " days; its address is shown only now",
-                    List.of(LOCAL.matcher(arguments.origin()).replaceFirst(node) + path));
+                    List.of(LOCAL.matcher(arguments.caller().origin()).replaceFirst(node) + path));
         } catch (RefusedDisplayException e) {
             return CommandResult.failed(e.getMessage());
         }

@@ -22,9 +22,9 @@ public record CommandPage(
      */
     public record Shown(String command, CommandResult answer) {}
 
-    /** Commands for which the page has a table or a button. */
+    /** Commands for which this page or that of alerts has a table or a button. */
     private static final Set<String> ON_PAGE =
-            Set.of("display", "displays", "undisplay", "sessions", "sslConnectorCerts", "sslReload");
+            Set.of("alert", "report", "display", "displays", "undisplay", "sessions", "sslConnectorCerts", "sslReload");
 
     /** The other commands that only print something and need no parameter. */
     public List<AdminCommand> reading() {

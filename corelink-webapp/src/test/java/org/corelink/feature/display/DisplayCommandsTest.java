@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.corelink.admin.AdminCommand;
 import org.corelink.admin.AdminCommand.Arguments;
 import org.corelink.admin.AdminCommand.Arguments.InvalidArgumentException;
+import org.corelink.admin.AdminCommand.Caller;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +39,9 @@ class DisplayCommandsTest {
                 .findFirst()
                 .orElseThrow();
         try {
-            return command.action().run(new Arguments(values, origin)).text();
+            return command.action()
+                    .run(new Arguments(values, new Caller("anna", ZoneOffset.UTC, origin)))
+                    .text();
         } catch (InvalidArgumentException e) {
             return "FAIL - " + e.getMessage();
         }

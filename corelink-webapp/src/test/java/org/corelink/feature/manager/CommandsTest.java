@@ -7,6 +7,7 @@ import static org.corelink.cluster.Views.node;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import org.corelink.admin.AdminCommand;
+import org.corelink.admin.AdminCommand.Caller;
 import org.corelink.admin.Commands;
 import org.corelink.admin.ContainerRole;
 import org.corelink.auth.Role;
@@ -27,6 +29,8 @@ import org.corelink.gossip.NodeId;
 import org.junit.jupiter.api.Test;
 
 class CommandsTest {
+    private static final Caller CALLER = new Caller("anna", ZoneOffset.UTC, "https://gpu-1.lan");
+
     private final FixedServer server = new FixedServer();
     private final Commands commands = ConsoleCommands.of(server.console(), List.of());
 
@@ -35,8 +39,7 @@ class CommandsTest {
         Arrays.stream(parameters)
                 .map(parameter -> parameter.split("=", 2))
                 .forEach(parts -> given.put(parts[0], List.of(parts[1])));
-        return commands.run(commands.find(name).orElseThrow(), given, "https://gpu-1.lan")
-                .text();
+        return commands.run(commands.find(name).orElseThrow(), given, CALLER).text();
     }
 
     @Test
@@ -243,7 +246,7 @@ class CommandsTest {
         assertThat(text("loglevel")).startsWith("FAIL - Parameter [logger]").contains("loglevel?logger=[&level=]");
         assertThat(text("expire", "user=" + "x".repeat(201))).contains("at most 200 characters");
         AdminCommand expire = commands.find("expire").orElseThrow();
-        assertThat(commands.run(expire, Map.of("user", List.of("anna", "bert")), "")
+        assertThat(commands.run(expire, Map.of("user", List.of("anna", "bert")), CALLER)
                         .text())
                 .startsWith("FAIL - Parameter [user] must be given once");
     }
