@@ -182,8 +182,10 @@ public final class UsageReports {
         EnergyQuestion asked = new EnergyQuestion(whole, question.isByDay, question.others);
         // The days of a month can have megabytes, and its end moves each minute.
         energies.keySet()
-                .removeIf(former ->
-                        former.isByDay && asked.isByDay && former.period.start() == whole.start() && !former.equals(asked));
+                .removeIf(former -> former.isByDay
+                        && asked.isByDay
+                        && former.period.start() == whole.start()
+                        && !former.equals(asked));
         return energies.computeIfAbsent(asked, this::read);
     }
 
