@@ -88,6 +88,8 @@ export class Plot {
       legend: { show: false },
       cursor: { y: false, drag: { x: true, y: false, setScale: false } },
       scales: {
+        // For a single value, uPlot would show years.
+        x: { range: (_, first, last) => [first === last ? first - 60 : first, last] },
         y: { range: (_, least, most) => [Math.min(0, least ?? 0), Math.max(Number(max), most ?? 0, ...(this.maxima ?? []).filter(isKnown), 1)] },
       },
       axes: [axis({ incrs: MINUTES.map((minutes) => 60 * minutes), values: (_, splits) => splits.map(tick), space: 64, size: 24 }), axis({ size: 40, space: 32 })],

@@ -49,7 +49,7 @@ public final class NodeAddress extends HttpServlet {
     }
 
     /** The address of a node among others, below the context path. */
-    static String of(NodeView node, Collection<NodeView> others) {
+    public static String of(NodeView node, Collection<NodeView> others) {
         boolean isNamed = PLAIN.matcher(node.name()).matches()
                 && find(others, node.name())
                         .filter(found -> found.id().equals(node.id()))

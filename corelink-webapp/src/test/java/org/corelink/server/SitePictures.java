@@ -1,5 +1,6 @@
 package org.corelink.server;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,10 +34,12 @@ class SitePictures {
             new PagesIT.Page("cluster", "cluster.xhtml", "#connection[data-state=live]"),
             new PagesIT.Page("node", "machine.xhtml?id={sim-002}", "#connection[data-state=live]"),
             new PagesIT.Page("usage", "usage", ".usage"),
+            new PagesIT.Page("run", "run?user=anna&program=pretrain.py", "main svg"),
             new PagesIT.Page("kiosk", "cluster.xhtml?kiosk&view=map", "#connection[data-state=live]"));
 
-    /** The pages about different cards, a lost node, and the record of a card. */
-    private static final List<PagesIT.Page> PROBLEMS = List.of(
+    /** The short pages: people, different cards, a lost node, and the record of a card. */
+    private static final List<PagesIT.Page> SHORT_PAGES = List.of(
+            new PagesIT.Page("people", "manager/people", ".people .roles"),
             new PagesIT.Page("differences", "incidents?view=differences", ".differences"),
             new PagesIT.Page("incidents", "incidents?text=sim-004", ".incidents"),
             new PagesIT.Page("card", "machine.xhtml?id={sim-001}&gpu=3", ".card-record"));
@@ -55,6 +58,9 @@ class SitePictures {
         Shell.run("ip", "address", "add", "10.79.7.1/24", "dev", CABLE);
         Shell.run("ip", "link", "set", CABLE, "up");
         Shell.run("ip", "link", "set", CABLE + "2", "up");
+        Files.writeString(
+                Files.createDirectories(folder.resolve("data")).resolve("roles"),
+                "admin: user:" + account.name() + "\n");
         port = CONSOLE.start(
                 folder,
                 BuiltWar.FOLDER,
@@ -94,7 +100,7 @@ class SitePictures {
                 take(browser, page);
             }
             browser.size(1280, 420);
-            for (PagesIT.Page page : PROBLEMS) {
+            for (PagesIT.Page page : SHORT_PAGES) {
                 take(browser, page);
             }
         }

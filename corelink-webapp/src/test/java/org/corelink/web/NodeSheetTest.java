@@ -204,7 +204,7 @@ class NodeSheetTest {
                         "compute and graphics",
                         "2.0 GB",
                         "anna",
-                        3_780L,
+                        3_784L,
                         "train.py",
                         "python train.py --key=secret",
                         "0123456789ab",

@@ -3,8 +3,11 @@ package org.corelink.auth.pam;
 import com.sun.jna.NativeLong;
 import com.sun.jna.Pointer;
 import com.sun.jna.Structure;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.shared.Sha256;
 
 /** The host's shadow passwords, of which nothing but a hash leaves this class. Any thread. */
 final class ShadowFile {
@@ -30,7 +33,14 @@ final class ShadowFile {
      * service, the hash covers the id only.
      */
     static String fingerprint(UnixAccount account) {
-        return Sha256.hex(account.name() + '\0' + account.uid() + '\0' + passwordHash(account.name()));
+        // Not Sha256: the process of PAM runs without its library.
+        String secret = account.name() + '\0' + account.uid() + '\0' + passwordHash(account.name());
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(secret.getBytes(StandardCharsets.UTF_8));
+            return HexFormat.of().formatHex(digest);
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every JDK has SHA-256", e);
+        }
     }
 
     private static String passwordHash(String name) {

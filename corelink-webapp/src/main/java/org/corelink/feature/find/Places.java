@@ -15,7 +15,7 @@ import org.corelink.console.Menu;
 import org.corelink.feature.run.Run;
 import org.corelink.gpu.Gpu;
 import org.corelink.web.Labels;
-import org.corelink.web.NodePage;
+import org.corelink.web.NodeAddress;
 
 /** All places that the search can find, by their groups. */
 final class Places {
@@ -32,7 +32,7 @@ final class Places {
                         models(node),
                         node.id() + " " + node.address() + " "
                                 + node.state().host().system().labels(),
-                        NodePage.address(node.id())));
+                        NodeAddress.of(node, view.nodes())));
     }
 
     /** {@code "8 × H200"}. */
