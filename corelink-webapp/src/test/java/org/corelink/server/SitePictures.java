@@ -39,7 +39,7 @@ class SitePictures {
 
     /** The short pages: people, different cards, a lost node, and the record of a card. */
     private static final List<PagesIT.Page> SHORT_PAGES = List.of(
-            new PagesIT.Page("people", "manager/people", ".people .roles"),
+            new PagesIT.Page("people", "manager/people", ".people tr:first-child .roles"),
             new PagesIT.Page("differences", "incidents?view=differences", ".differences"),
             new PagesIT.Page("incidents", "incidents?text=sim-004", ".incidents"),
             new PagesIT.Page("card", "machine.xhtml?id={sim-001}&gpu=3", ".card-record"));
@@ -111,6 +111,8 @@ class SitePictures {
         browser.await(page + " to be complete", () -> browser.is(page.ready()));
         // Plots and the map are drawn after the first values have come.
         TimeUnit.SECONDS.sleep(2);
+        // On a busy machine, the page can have lost its connection, and be grey.
+        browser.await(page + " to be live", () -> browser.is("#connection[data-state=live]"));
         // The kernel of the host that takes the pictures differs from those of the simulated nodes.
         browser.run("""
             document.querySelector('.card-record')?.scrollIntoView({ block: 'center' });

@@ -254,8 +254,8 @@ class StartPageIT {
         eventually(() -> assertThat(browser.texts(".nodes [data-cell=node]"))
                 .containsExactlyInAnyOrder("sim-002", "sim-010", "sim-018"));
         browser.open("nodes/sim-002");
-        eventually(
-                () -> assertThat(browser.texts("#reservations p")).contains("2 waiting for free GPUs: deniz, grace"));
+        eventually(() -> assertThat(browser.texts("#reservations p"))
+                .contains("2 waiting for free GPUs (corelink --run): deniz, grace"));
     }
 
     @Test
