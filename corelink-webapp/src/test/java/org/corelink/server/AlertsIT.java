@@ -108,7 +108,7 @@ class AlertsIT {
         try (EmbeddedTomcat server = ConsoleInProcess.start(folder, new AccountOfEachRole(PASSWORD), _ -> {});
                 ConsoleClient admin = client(server, "admin")) {
             post(admin, "add", Map.of("type", "webhook", "target", address + "s3cret"));
-            assertThat(post(admin, "save", "text", "s3cret").body()).containsOnlyOnce("\"s3cret\" is unknown");
+            assertThat(post(admin, "save", "text", "s3cret").body()).containsOnlyOnce("\"s3cret\" needs a value");
             post(
                     admin,
                     "add",

@@ -6,12 +6,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.shared.Impure;
+import org.corelink.shared.Sha256;
 
 /**
  * An image of CoreLink.
@@ -95,7 +95,7 @@ public record ImageBuild(String image, ImageContent content, String base, String
          * @throws IOException if a file cannot be read
          */
         public String digest() throws IOException {
-            MessageDigest digest = sha256();
+            MessageDigest digest = Sha256.digest();
             for (String part : PARTS) {
                 for (Path file : files(folder.resolve(part))) {
                     digest.update(folder.relativize(file).toString().getBytes(StandardCharsets.UTF_8));
@@ -119,14 +119,6 @@ public record ImageBuild(String image, ImageContent content, String base, String
                 for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                     digest.update(buffer, 0, read);
                 }
-            }
-        }
-
-        private static MessageDigest sha256() {
-            try {
-                return MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException e) {
-                throw new IllegalStateException("this Java runtime has no SHA-256", e);
             }
         }
     }
