@@ -332,6 +332,7 @@
       <properties>
         <!-- Without it, "java" would be that of the path if Maven's own JDK matches. -->
         <toolchain.jdk.mode>Never</toolchain.jdk.mode>
+        <benchmark.class>ConsoleBenchmark</benchmark.class>
         <console/>
       </properties>
       <build>
@@ -349,7 +350,7 @@
                 <configuration>
                   <executable>${benchmark.jvm}</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -classpath %classpath org.corelink.server.benchmark.ConsoleBenchmark ${maven.multiModuleProjectDirectory}/corelink-host/target/corelink/war ${console}</commandlineArgs>
+                  <commandlineArgs>-XX:+UseSerialGC --enable-native-access=ALL-UNNAMED -classpath %classpath org.corelink.server.benchmark.${benchmark.class} ${maven.multiModuleProjectDirectory}/corelink-host/target/corelink/war ${console}</commandlineArgs>
                 </configuration>
               </execution>
             </executions>

@@ -7,9 +7,10 @@ cluster_benchmark() {
         -Dbenchmark.jvm="$TEST_JVM" -Dcluster="$*"
 }
 
+# console_benchmark CLASS [OPTION...]
 console_benchmark() {
     # The installed application, which has a cache of classes.
     build -q -pl corelink-host -am package -DskipTests
     build -q -pl corelink-webapp -am -Pconsole-benchmark \
-        package -DskipTests -Dbenchmark.jvm="$TEST_JVM" -Dconsole="$*"
+        package -DskipTests -Dbenchmark.jvm="$TEST_JVM" -Dbenchmark.class="$1" -Dconsole="${*:2}"
 }

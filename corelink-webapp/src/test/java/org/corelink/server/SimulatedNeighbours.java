@@ -14,8 +14,13 @@ public final class SimulatedNeighbours implements AutoCloseable {
 
     /** Starts {@code count} nodes of 8 GPUs beside the console that runs now. */
     public static SimulatedNeighbours start(int count) throws IOException {
+        return start(count, TestConsole.gossipPort());
+    }
+
+    /** The same beside the console with this port. */
+    public static SimulatedNeighbours start(int count, int gossipPort) throws IOException {
         return new SimulatedNeighbours(SimulatedNodes.start(
-                count, GossipConfig.lan("console").withPort(TestConsole.gossipPort()), Version.CURRENT, _ -> {}));
+                count, GossipConfig.lan("console").withPort(gossipPort), Version.CURRENT, _ -> {}));
     }
 
     @Override

@@ -3,6 +3,9 @@ package org.corelink.server.benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import org.corelink.exec.ProcFiles;
 
 /** The facts of Linux about a process. */
 record ProcStat(long pid) {
@@ -10,16 +13,41 @@ record ProcStat(long pid) {
 
     /** CPU time of all its threads since it began, seconds. */
     double cpuSeconds() throws IOException {
-        String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
+        String stat = Files.readString(folder().resolve("stat"));
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
         return (Long.parseLong(fields[11]) + Long.parseLong(fields[12])) / TICKS_PER_SECOND;
     }
 
     /** Memory that is resident, MiB. */
     double residentMiB() throws IOException {
-        return Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")).stream()
-                .filter(line -> line.startsWith("VmRSS:"))
-                .mapToDouble(line -> Long.parseLong(line.replaceAll("\\D", "")) / 1_024.0)
+        return number(Files.readString(folder().resolve("status")), "VmRSS") / 1_024.0;
+    }
+
+    /** Memory that it has written to and shares with no process, MiB. The kernel can drop the rest of the resident memory. */
+    double privateMiB() throws IOException {
+        return number(Files.readString(folder().resolve("smaps_rollup")), "Private_Dirty") / 1_024.0;
+    }
+
+    /** How often each of its threads has gone to sleep, and so was woken. */
+    Map<String, Long> waitsByThread() {
+        Map<String, Long> waits = new HashMap<>();
+        for (Path thread : ProcFiles.list(folder().resolve("task"), "*")) {
+            String status = ProcFiles.read(thread.resolve("status"));
+            if (!status.isEmpty()) {
+                waits.put(thread.toString(), number(status, "voluntary_ctxt_switches"));
+            }
+        }
+        return waits;
+    }
+
+    private Path folder() {
+        return ProcFiles.PROC.resolve(Long.toString(pid));
+    }
+
+    private static long number(String lines, String name) {
+        return lines.lines()
+                .filter(line -> line.startsWith(name + ":"))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .findFirst()
                 .orElseThrow();
     }
