@@ -9,6 +9,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,21 @@ class ServeIT {
                 .contains(fingerprint(welcome))
                 .doesNotContain("(new)", "New certificate");
         assertThat(end(second)).isZero();
+    }
+
+    /** A cache that the JVM moves has an address below 4 GiB, and the default is 32 GiB. */
+    @Test
+    void classCacheStaysAtTheRandomAddressOfTheInstallation() throws Exception {
+        Process console = serve(FreePorts.pair());
+        readUntil(console, "Ctrl-C");
+        List<String> maps = Files.readAllLines(Path.of("/proc", Long.toString(console.pid()), "maps"));
+        assertThat(end(console)).isZero();
+
+        assertThat(maps)
+                .filteredOn(line -> line.endsWith("corelink.aot"))
+                .map(line -> Long.parseUnsignedLong(line.substring(0, line.indexOf('-')), 16))
+                .isNotEmpty()
+                .allMatch(address -> address >= 64L << 30);
     }
 
     /** As after an installation, which makes the class cache in a folder that is moved or deleted. */

@@ -24,7 +24,11 @@ final class PeriodicTasks implements AutoCloseable {
                 1,
                 1,
                 TimeUnit.SECONDS);
-        Runnable heap = new RepeatedTask("a look at the heap", HeapWatch.ofThisProcess()::look);
+        HeapWatch watch = HeapWatch.ofThisProcess();
+        Runnable heap = new RepeatedTask("a look at the heap", () -> {
+            watch.look();
+            HeapWatch.trimNativeHeap();
+        });
         var _ = timer.scheduleAtFixedRate(heap, HEAP_SECONDS, HEAP_SECONDS, TimeUnit.SECONDS);
     }
 

@@ -39,6 +39,8 @@ public record PamCommand(String service, Set<String> roleGroups) {
             "-XX:-UsePerfData",
             "-XX:+UnlockDiagnosticVMOptions",
             "-XX:GuaranteedSafepointInterval=0",
+            "-XX:AsyncDeflationInterval=60000",
+            "-XX:ServiceThreadCleanupInterval=60000",
             "-XX:+ExitOnOutOfMemoryError",
             // A crash must write no memory, which may hold a password, to the disk.
             "-XX:-CreateCoredumpOnCrash",
