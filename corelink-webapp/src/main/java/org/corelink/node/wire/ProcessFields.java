@@ -197,7 +197,7 @@ final class ProcessFields {
 
     /** A newer draft with all that an older one knows besides. Its processes have their owners. */
     static StateDraft joined(StateDraft newer, @Nullable StateDraft older) {
-        StateDraft all = older == null ? newer.with(new StateDraft()) : newer.with(older);
+        StateDraft all = older == null ? newer.copy() : newer.with(older);
         List<@Nullable List<GpuProcess>> processes = new ArrayList<>();
         for (int index : newer.gpus()) {
             List<GpuProcess> sent = sent(newer, index);

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -161,19 +160,19 @@ sealed interface WireField<T> {
 
     /** The fields of one payload as they come in. */
     static final class StateDraft {
-        // Fields are constants. Records compute their hash codes slowly.
-        private final IdentityHashMap<WireField<?>, Object> values = new IdentityHashMap<>();
-        private final IdentityHashMap<GpuColumn<?>, List<? extends @Nullable Object>> columns = new IdentityHashMap<>();
+        /** The value of each field by its key; of a {@link GpuColumn}, the list of its cells. A map would cost more than all parsing. */
+        private final @Nullable Object[] values = new Object[PayloadKind.Fields.BY_KEY.length];
+
         private List<Integer> gpus = new ArrayList<>();
         private int unknownFields;
         private @Nullable StateDraft supplement;
 
         <T> void put(NodeField<T> field, T value) {
-            values.put(field, value);
+            values[field.key()] = value;
         }
 
         <T> void put(GpuColumn<T> column, List<@Nullable T> cells) {
-            columns.put(column, cells);
+            values[column.key()] = cells;
         }
 
         /** Indexes of the GPUs, in the order of all columns. */
@@ -206,21 +205,36 @@ sealed interface WireField<T> {
 
         /** Checks that each column has a single element or an element per GPU. */
         void check() throws InvalidPayloadException {
-            for (var column : columns.entrySet()) {
-                int size = column.getValue().size();
-                InvalidPayloadException.unless(
-                        size == 1 || size == gpus.size(), column.getKey().name(), " is not one value for each GPU");
+            for (int key = 0; key < values.length; key++) {
+                if (values[key] instanceof List<?> cells
+                        && PayloadKind.Fields.BY_KEY[key] instanceof GpuColumn<?> column) {
+                    InvalidPayloadException.unless(
+                            cells.size() == 1 || cells.size() == gpus.size(),
+                            column.name(),
+                            " is not one value for each GPU");
+                }
             }
+        }
+
+        /** The same values, without the supplement. */
+        StateDraft copy() {
+            StateDraft copy = new StateDraft();
+            copy.gpus = gpus;
+            System.arraycopy(values, 0, copy.values, 0, values.length);
+            return copy;
         }
 
         /** All values of this draft, and those of another one of the same moment or before that are missing here. */
         StateDraft with(StateDraft other) {
-            StateDraft all = new StateDraft();
-            all.gpus = gpus;
-            all.values.putAll(other.values);
-            all.values.putAll(values);
-            other.columns.keySet().forEach(column -> all.columns.put(column, other.cells(column, gpus)));
-            all.columns.putAll(columns);
+            StateDraft all = copy();
+            boolean hasSameGpus = gpus.equals(other.gpus);
+            for (int key = 0; key < values.length; key++) {
+                if (values[key] == null && other.values[key] != null) {
+                    all.values[key] = !hasSameGpus && PayloadKind.Fields.BY_KEY[key] instanceof GpuColumn<?> column
+                            ? other.cells(column, gpus)
+                            : other.values[key];
+                }
+            }
             return all;
         }
 
@@ -232,16 +246,14 @@ sealed interface WireField<T> {
 
         /** Without the fields whose absence has a meaning: each heartbeat has them, if there is something to say. */
         StateDraft lasting() {
-            StateDraft lasting = with(new StateDraft());
-            Stream.of(PayloadKind.Fields.ALWAYS, KnownValues.PASSING)
-                    .flatMap(List::stream)
-                    .forEach(lasting::remove);
+            StateDraft lasting = copy();
+            PayloadKind.Fields.ALWAYS.forEach(lasting::remove);
+            KnownValues.PASSING.forEach(lasting::remove);
             return lasting;
         }
 
         void remove(WireField<?> field) {
-            values.remove(field);
-            columns.remove(field);
+            values[field.key()] = null;
         }
 
         /** The value of a field; null if it did not come. */
@@ -255,7 +267,7 @@ sealed interface WireField<T> {
         /** The value that this payload itself has. */
         @SuppressWarnings("unchecked") // Only put() puts it there.
         <T> @Nullable T own(NodeField<T> field) {
-            return (@Nullable T) values.get(field);
+            return (@Nullable T) values[field.key()];
         }
 
         /** A text that was cut is the beginning of the whole one. */
@@ -275,15 +287,20 @@ sealed interface WireField<T> {
 
         /** Whether this payload itself has the field, perhaps with an unknown value for this GPU. */
         boolean has(GpuColumn<?> column, int index) {
-            return columns.containsKey(column) && gpus.contains(index);
+            return values[column.key()] != null && place(index) >= 0;
         }
 
         /** The value that this payload itself has. */
         @SuppressWarnings("unchecked") // Only put() puts it there.
         <T> @Nullable T own(GpuColumn<T> column, int index) {
-            List<? extends @Nullable Object> cells = columns.get(column);
-            int place = cells == null ? -1 : gpus.indexOf(index);
+            List<?> cells = (List<?>) values[column.key()];
+            int place = cells == null ? -1 : place(index);
             return place < 0 ? null : (@Nullable T) cells.get(cells.size() == 1 ? 0 : place);
+        }
+
+        /** The place of a GPU in all columns, which usually is its index; -1 if there is no such GPU. */
+        private int place(int index) {
+            return index < gpus.size() && gpus.get(index) == index ? index : gpus.indexOf(index);
         }
     }
 
@@ -462,6 +479,18 @@ sealed interface WireField<T> {
                     .<WireField<?>>flatMap(fields -> fields)
                     .distinct()
                     .toList();
+
+            /** All fields; null for keys without a field. */
+            static final @Nullable WireField<?>[] BY_KEY = byKey();
+
+            private static @Nullable WireField<?>[] byKey() {
+                List<WireField<?>> all =
+                        Stream.concat(ALWAYS.stream(), BY_IMPORTANCE.stream()).toList();
+                WireField<?>[] fields = new WireField<?>
+                        [all.stream().mapToInt(WireField::key).max().orElseThrow() + 1];
+                all.forEach(field -> fields[field.key()] = field);
+                return fields;
+            }
 
             private static Stream<WireField<?>> furtherQuantities() {
                 return Arrays.stream(GpuMetric.values())
