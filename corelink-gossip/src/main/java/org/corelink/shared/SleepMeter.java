@@ -5,6 +5,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Measures how long the host has slept. The clock of {@link System#nanoTime()} stands still then, and the uptime of the kernel does
@@ -18,6 +19,7 @@ public final class SleepMeter {
     private static final Path UPTIME = Path.of("/proc/uptime");
 
     private long aheadNanos;
+    private long wallAheadNanos = wallAheadNanos();
 
     public SleepMeter() {
         this(uptimeNanos(), System.nanoTime());
@@ -30,7 +32,17 @@ public final class SleepMeter {
 
     /** The time asleep since the last look, in nanoseconds. */
     public long look() {
+        // The wall clock goes on during sleep, too, and costs much less than the file.
+        long wall = wallAheadNanos();
+        if (Math.abs(wall - wallAheadNanos) < LEAST / 2) {
+            return 0;
+        }
+        wallAheadNanos = wall;
         return look(uptimeNanos(), System.nanoTime());
+    }
+
+    private static long wallAheadNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) - System.nanoTime();
     }
 
     long look(long uptimeNanos, long nowNanos) {

@@ -105,7 +105,7 @@ public record NodeView(
                 && before.nameTaken == nameTaken
                 && Objects.equals(before.since, since);
         NodeView next = with(isSame ? past : past.after(observation(now)));
-        return next.equals(before) ? before : next;
+        return before != null && before.heardNanos == heardNanos && next.equals(before) ? before : next;
     }
 
     /** This node with the problems that a comparison with other nodes has found. */

@@ -48,7 +48,7 @@ public record ViewChange(ClusterView from, ClusterView to, boolean rowsDiffer, L
     /** Most nodes are the same object in both views. Comparing 254 equal nodes of 8 GPUs would cost more than the rest. */
     @SuppressWarnings("ReferenceEquality")
     private static boolean isDifferent(NodeView before, NodeView after) {
-        return before != after && !before.equals(after);
+        return before != after && (before.heardNanos() != after.heardNanos() || !before.equals(after));
     }
 
     /** Whether the summary may count nodes differently, which pages show at once. */

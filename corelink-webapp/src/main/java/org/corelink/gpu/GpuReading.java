@@ -91,7 +91,7 @@ public record GpuReading(
 
     /** Whether any of the {@link GpuMetric#MAIN} is known. */
     public boolean hasMainMetrics() {
-        return GpuMetric.MAIN.stream().anyMatch(values::containsKey);
+        return !Collections.disjoint(values.keySet(), GpuMetric.MAIN);
     }
 
     /** Share of time in which a kernel ran, 0 to 100. */

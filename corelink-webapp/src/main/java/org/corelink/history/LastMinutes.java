@@ -101,8 +101,9 @@ public final class LastMinutes {
                 minutes.remove(node.id());
             }
         }
-        minutes.keySet().retainAll(view.byId().keySet());
-        errors.keySet().retainAll(view.byId().keySet());
+        Set<NodeId> listed = view.byId().keySet();
+        minutes.keySet().retainAll(listed);
+        errors.keySet().retainAll(listed);
         reports.values()
                 .removeIf(report -> now.time()
                         .isAfter(Objects.requireNonNull(report.since()).plus(SHOWN)));

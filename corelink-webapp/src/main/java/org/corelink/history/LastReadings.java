@@ -1,6 +1,7 @@
 package org.corelink.history;
 
 import java.time.Instant;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -37,15 +38,18 @@ final class LastReadings {
     }
 
     private void compare(NodeId node, NodeState before, NodeState state, Instant now) {
-        state.gpus().stream()
-                .filter(LastReadings::isWorking)
-                .forEach(gpu -> lost.remove(new GpuKey(node, gpu.index())));
-        before.gpus().stream()
-                .filter(LastReadings::isWorking)
-                .filter(gpu ->
-                        state.gpus().stream().noneMatch(other -> other.index() == gpu.index() && isWorking(other)))
-                .forEach(
-                        gpu -> lost.put(new GpuKey(node, gpu.index()), Optional.of(new LastReading(now, gpu, before))));
+        BitSet working = new BitSet();
+        for (Gpu gpu : state.gpus()) {
+            if (isWorking(gpu)) {
+                working.set(gpu.index());
+                lost.remove(new GpuKey(node, gpu.index()));
+            }
+        }
+        for (Gpu gpu : before.gpus()) {
+            if (!working.get(gpu.index()) && isWorking(gpu)) {
+                lost.put(new GpuKey(node, gpu.index()), Optional.of(new LastReading(now, gpu, before)));
+            }
+        }
     }
 
     private static boolean isWorking(Gpu gpu) {

@@ -146,6 +146,9 @@ public record ProblemEvents(Map<Subject, Problem> open) {
     ProblemEvents after(ClusterView view, Instant now, List<EventDetails> news) {
         Map<Subject, Problem> next = new HashMap<>();
         for (NodeView node : view.nodes()) {
+            if (node.log().isEmpty()) {
+                continue;
+            }
             List<Problem> begun = new ArrayList<>();
             node.log().current().filter(problem -> isEvent(node, problem, now)).forEach(problem -> {
                 Subject subject = Subject.of(node, problem);

@@ -1,5 +1,6 @@
 package org.corelink.problem;
 
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -172,7 +173,7 @@ public final class GpuConditions {
     }
 
     private static boolean isAny(GpuReading reading, Set<ThrottleReason> reasons) {
-        return reading.throttleReasons() != null
-                && reading.throttleReasons().stream().anyMatch(reasons::contains);
+        Set<ThrottleReason> present = reading.throttleReasons();
+        return present != null && !Collections.disjoint(present, reasons);
     }
 }

@@ -98,6 +98,9 @@ public record ProblemLog(List<Problem> problems, List<Problem> notes, List<PastP
                 found.add(problem.since() == null ? problem.since(start(problem, node)) : problem);
             }
         }
+        if (found.isEmpty() && isEmpty() && past.isEmpty()) {
+            return new ProblemLog(problems, notes, past, next);
+        }
         List<Problem> joined = found.stream()
                 .filter(problem -> !GpuFailures.isPartOfAny(problem, found))
                 .map(problem -> GpuFailures.withErrors(

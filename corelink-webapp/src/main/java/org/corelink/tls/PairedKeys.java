@@ -2,12 +2,22 @@ package org.corelink.tls;
 
 import java.security.GeneralSecurityException;
 import java.security.Key;
+import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.Map;
+import org.corelink.shared.NewestMap;
 
 /** Whether two keys belong together. */
 public final class PairedKeys {
+    private static final int MOST_KNOWN = 8;
+
+    /** Hashes of the pairs that were checked last. The same files are read every 15 s, and a signature takes milliseconds. */
+    private static final Map<String, Boolean> KNOWN = Collections.synchronizedMap(new NewestMap<>(MOST_KNOWN));
+
     private PairedKeys() {}
 
     /** The JDK's name of the algorithm for signatures by {@code key}. */
@@ -23,6 +33,18 @@ public final class PairedKeys {
         if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
             return false;
         }
+        MessageDigest hash = MessageDigest.getInstance("SHA-256");
+        hash.update(key.getEncoded());
+        String pair = HexFormat.of().formatHex(hash.digest(publicKey.getEncoded()));
+        Boolean isPair = KNOWN.get(pair);
+        if (isPair == null) {
+            isPair = verifies(key, publicKey);
+            KNOWN.put(pair, isPair);
+        }
+        return isPair;
+    }
+
+    private static boolean verifies(PrivateKey key, PublicKey publicKey) throws GeneralSecurityException {
         byte[] message = {1};
         Signature signature = Signature.getInstance(signatureAlgorithm(key));
         signature.initSign(key);

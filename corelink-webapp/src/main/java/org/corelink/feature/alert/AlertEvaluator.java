@@ -89,9 +89,13 @@ final class AlertEvaluator {
         Set<NodeId> present = new HashSet<>();
         for (NodeView view : watched) {
             present.add(view.id());
+            WatchedNode known = nodes.get(view.id());
+            Set<Integer> indexed = known == null ? null : known.gpus();
             WatchedNode node = nodes.computeIfAbsent(view.id(), _ -> first(view, rules, now));
             node.look(view, rules, subject -> records.isOpen(subject.hash()), now);
-            index.add(view.id(), node.gpus());
+            if (!node.gpus().equals(indexed)) {
+                index.add(view.id(), node.gpus());
+            }
         }
         if (nodes.size() > present.size()) {
             nodes.forEach((id, node) -> removed.put(id, node.view().name()));

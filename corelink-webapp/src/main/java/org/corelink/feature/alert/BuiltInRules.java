@@ -1,6 +1,7 @@
 package org.corelink.feature.alert;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
 import org.corelink.feature.alert.AlertRule.Finding;
+import org.corelink.problem.Problem;
 import org.corelink.problem.ProblemKind;
 
 /** The rules that need no configuration: one for each key in the table of problems that can be an alert. */
@@ -57,13 +59,15 @@ final class BuiltInRules {
     }
 
     private static List<Finding> find(String key, NodeView node) {
-        if (node.log().isEmpty()) {
-            return List.of();
+        // Without streams: this runs for each rule and each heartbeat.
+        List<Finding> found = new ArrayList<>();
+        for (List<Problem> problems : List.of(node.log().problems(), node.log().notes())) {
+            for (Problem problem : problems) {
+                if (problem.key().equals(key) && isAlert(problem.kind())) {
+                    found.add(new Finding(problem.gpu(), problem.text(), problem.since()));
+                }
+            }
         }
-        return node.log()
-                .current()
-                .filter(problem -> problem.key().equals(key) && isAlert(problem.kind()))
-                .map(problem -> new Finding(problem.gpu(), problem.text(), problem.since()))
-                .toList();
+        return found;
     }
 }

@@ -58,8 +58,9 @@ final class WatchedNode {
         presentNanos = since(isOnline || next.hasLeft(), presentNanos, nowNanos);
         leftNanos = since(next.hasLeft(), leftNanos, nowNanos);
         readableNanos = since(isReadable, readableNanos, nowNanos);
+        boolean isNews = checked == null || !hasSameState(next);
         view = next;
-        if (next.state().gpus().stream().anyMatch(gpu -> !gpus.contains(gpu.index()))) {
+        if (isNews && next.state().gpus().stream().anyMatch(gpu -> !gpus.contains(gpu.index()))) {
             gpus = Stream.concat(gpus.stream(), next.state().gpus().stream().map(Gpu::index))
                     .collect(Collectors.toUnmodifiableSet());
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterState.FoundProblem;
 import org.corelink.cluster.NodeView;
@@ -75,9 +76,11 @@ public record CardRecords(Map<String, List<CardEvent>> events, long last) {
                 String card = gpu.inventory().identity().uuid();
                 if (card != null && node.membership() == MemberState.ONLINE) {
                     look(new CardEvent(now, card, node.id(), node.name(), gpu.index(), "", ""), news);
-                    latest.stream()
-                            .filter(event -> isFault(event.news(), node, gpu))
-                            .forEach(event -> news.add(fault(card, event, gpu)));
+                    for (ClusterEvent event : latest) {
+                        if (isFault(event.news(), node, gpu)) {
+                            news.add(fault(card, event, gpu));
+                        }
+                    }
                 }
             }
         }
@@ -115,7 +118,7 @@ public record CardRecords(Map<String, List<CardEvent>> events, long last) {
     public Suspect suspect(String card) {
         List<CardEvent> faults =
                 of(card).stream().filter(CardRecords::isSuspicious).toList();
-        if (faults.stream().map(CardEvent::host).distinct().count() > 1) {
+        if (hasFailedInSeveralHosts(card)) {
             return Suspect.CARD;
         }
         boolean isSlot = !faults.isEmpty()
@@ -128,15 +131,41 @@ public record CardRecords(Map<String, List<CardEvent>> events, long last) {
         return isSlot ? Suspect.SLOT : Suspect.NONE;
     }
 
-    /** The problems of these nodes whose card has failed in several hosts, with the advice to return it. */
-    Stream<FoundProblem> advice(List<NodeView> nodes) {
-        return nodes.stream()
-                .flatMap(node -> node.log().problems().stream()
-                        .filter(problem -> problem.key().equals(LOST)
-                                && cardAt(node, problem.gpu())
-                                        .filter(card -> suspect(card) == Suspect.CARD)
-                                        .isPresent())
-                        .map(problem -> new FoundProblem(node.id(), returned(problem))));
+    /** The place of a card. */
+    record Slot(String host, @Nullable Integer gpu) {}
+
+    /** The slots whose present or last card has failed in several hosts. */
+    Set<Slot> brokenSlots() {
+        Map<Slot, CardEvent> newest = new HashMap<>();
+        for (List<CardEvent> all : events.values()) {
+            CardEvent event = all.getLast();
+            newest.merge(
+                    new Slot(event.host(), event.gpu()),
+                    event,
+                    BinaryOperator.maxBy(Comparator.comparing(CardEvent::time)));
+        }
+        newest.values().removeIf(event -> !hasFailedInSeveralHosts(event.card()));
+        return Set.copyOf(newest.keySet());
+    }
+
+    private boolean hasFailedInSeveralHosts(String card) {
+        return of(card).stream()
+                        .filter(CardRecords::isSuspicious)
+                        .map(CardEvent::host)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** The problems of these nodes in {@link #brokenSlots}, with the advice to return the card. */
+    static Stream<FoundProblem> advice(List<NodeView> nodes, Set<Slot> broken) {
+        return broken.isEmpty()
+                ? Stream.empty()
+                : nodes.stream()
+                        .flatMap(node -> node.problems().stream()
+                                .filter(problem -> problem.key().equals(LOST)
+                                        && broken.contains(new Slot(node.name(), problem.gpu())))
+                                .map(problem -> new FoundProblem(node.id(), returned(problem))));
     }
 
     /** What to do after this fault is over; empty unless its card has failed in several hosts. */
@@ -156,17 +185,6 @@ public record CardRecords(Map<String, List<CardEvent>> events, long last) {
 
     private static Problem returned(Problem problem) {
         return problem.with(RETURN).since(null);
-    }
-
-    /** The card that is there, or was there last. */
-    private Optional<String> cardAt(NodeView node, @Nullable Integer gpu) {
-        return gpu == null
-                ? Optional.empty()
-                : events.values().stream()
-                        .map(List::getLast)
-                        .filter(last -> last.host().equals(node.name()) && last.gpu() == gpu)
-                        .max(Comparator.comparing(CardEvent::time))
-                        .map(CardEvent::card);
     }
 
     private static boolean isSuspicious(CardEvent event) {

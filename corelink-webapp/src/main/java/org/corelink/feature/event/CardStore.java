@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -16,6 +17,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.ViewChange;
 import org.corelink.cluster.ViewChange.NodeChange;
+import org.corelink.feature.event.CardRecords.Slot;
 import org.corelink.files.WriteLog;
 import org.corelink.history.EventLog;
 import org.corelink.history.JsonLines;
@@ -40,6 +42,9 @@ public final class CardStore implements AutoCloseable {
 
     private volatile CardRecords records;
 
+    /** Derived from the records, and computed only when cards have news. */
+    private volatile Set<Slot> broken;
+
     /** The view of the last look. */
     private ClusterView looked = ClusterView.EMPTY;
 
@@ -54,6 +59,7 @@ public final class CardStore implements AutoCloseable {
         this.views = views;
         this.log = log;
         records = CardRecords.of(read(file), log.get().last());
+        broken = records.brokenSlots();
     }
 
     public static CardRecords in(Path data) {
@@ -79,7 +85,7 @@ public final class CardStore implements AutoCloseable {
 
     /** What the records add to the problems that exist now. */
     public Stream<FoundProblem> advice() {
-        return records.advice(views.get().nodes());
+        return CardRecords.advice(views.get().nodes(), broken);
     }
 
     /** Adds events of the past, such as those of simulated cards, before the first look. They are not stored. */
@@ -89,6 +95,7 @@ public final class CardStore implements AutoCloseable {
                         .filter(event -> records.of(event.card()).isEmpty())
                         .toList(),
                 log.get().last());
+        broken = records.brokenSlots();
     }
 
     /** Looks for cards in new places and for their faults. Called about once a second, always by the same thread. */
@@ -100,6 +107,7 @@ public final class CardStore implements AutoCloseable {
         records = records.after(hasEvents ? view.nodes() : changed(view), newest, now, news);
         looked = view;
         if (!news.isEmpty()) {
+            broken = records.brokenSlots();
             thread.execute(new RepeatedTask("storing the records of cards", () -> writes.attempt(() -> write(news))));
         }
     }

@@ -90,11 +90,11 @@ class CardRecordsTest {
                         Views.node("ws7", 50).state().gpus().getFirst()),
                 null);
         look(lost);
-        assertThat(records.advice(List.of(lost))).isEmpty();
+        assertThat(CardRecords.advice(List.of(lost), records.brokenSlots())).isEmpty();
         lose(lost);
         ClusterView view = Views.view(1, lost)
                 .compared(
-                        records.advice(List.of(lost))
+                        CardRecords.advice(List.of(lost), records.brokenSlots())
                                 .collect(Collectors.groupingBy(
                                         FoundProblem::node,
                                         Collectors.mapping(FoundProblem::problem, Collectors.toList()))),
