@@ -128,9 +128,14 @@ public final class GossipAgent {
     }
 
     private long nextTurnNanos(long nowNanos) {
+        boolean isAlone = view.members().isEmpty() && view.conditions().contains(Condition.ALONE);
+        long rhythmNanos = (isAlone ? Timing.RHYTHM_ALONE : Timing.RHYTHM).toNanos();
         if (Timing.isDue(regularNanos, nowNanos)) {
-            long nextNanos = regularNanos + Timing.RHYTHM.toNanos();
-            regularNanos = Timing.isDue(nextNanos, nowNanos) ? nowNanos + Timing.RHYTHM.toNanos() : nextNanos;
+            long nextNanos = regularNanos + rhythmNanos;
+            regularNanos = Timing.isDue(nextNanos, nowNanos) ? nowNanos + rhythmNanos : nextNanos;
+        } else if (regularNanos - nowNanos > rhythmNanos) {
+            // The first member has arrived.
+            regularNanos -= Timing.RHYTHM_ALONE.minus(Timing.RHYTHM).toNanos();
         }
         long dueNanos = config.listening()
                 ? regularNanos

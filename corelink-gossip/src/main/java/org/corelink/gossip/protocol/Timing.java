@@ -207,6 +207,9 @@ public final class Timing {
      */
     public static final Duration RHYTHM = Duration.ofMillis(400);
 
+    /** The rhythm of a node that has been alone for a while. The first beats of a new node wake it. Less than {@link #PAUSE}. */
+    public static final Duration RHYTHM_ALONE = Duration.ofMillis(800);
+
     /**
      * A node that has done nothing for this time was stopped itself: the time does not count as silence of other nodes.
      */

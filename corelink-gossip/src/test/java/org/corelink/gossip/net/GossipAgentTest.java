@@ -77,6 +77,20 @@ class GossipAgentTest {
         return agent.counters().sent().get(type);
     }
 
+    @Test
+    void nodeThatIsAloneWakesHalfAsOftenUntilAMemberArrives() {
+        while (!agent.view().conditions().contains(Condition.ALONE)) {
+            nanos = agent.doWork();
+        }
+        nanos = agent.doWork();
+        assertThat(agent.doWork() - nanos).isEqualTo(800 * MILLI);
+
+        long turn = nanos;
+        nanos += 100 * MILLI;
+        transport.receive(heartbeat("b1", 1, "{}"), PEER);
+        assertThat(agent.doWork() - turn).isLessThanOrEqualTo(400 * MILLI);
+    }
+
     // Counters
 
     @Test
