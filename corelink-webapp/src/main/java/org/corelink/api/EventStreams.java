@@ -108,6 +108,15 @@ public final class EventStreams implements ChangeListener, HttpSessionListener, 
         shown = change.to();
     }
 
+    @Override
+    public synchronized boolean skipTo(ClusterView view) {
+        if (clients.isEmpty()) {
+            lastNanos.clear();
+            shown = view;
+        }
+        return clients.isEmpty();
+    }
+
     private void sendAll(ViewChange change, long nowNanos) {
         Snapshot snapshot = snapshots.apply(change.to());
         send(

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.corelink.auth.AuditLog.AuditEvent;
 import org.corelink.auth.SignedInSession.UserPrincipal;
@@ -112,14 +113,20 @@ public final class SessionGuard implements HttpSessionListener, HttpSessionIdLis
         return table.signedIn();
     }
 
-    /** Ends what is due. Called about once a second. */
-    public void sweep() {
+    /**
+     * Ends the sessions that are due. Called about once a second.
+     *
+     * @param writer runs the steps that can wait for a disk or a connection
+     */
+    public void sweep(Executor writer) {
         long slept = sleep.look();
         if (slept > 0) {
             table.onSlept(slept);
-            save();
+            writer.execute(this::save);
         }
-        table.due(System.nanoTime()).forEach(this::end);
+        if (!table.due(System.nanoTime()).isEmpty()) {
+            writer.execute(() -> table.due(System.nanoTime()).forEach(this::end));
+        }
     }
 
     /**

@@ -74,6 +74,19 @@ public final class FileCalls {
         }
     }
 
+    /** Logs that a file or folder has stopped answering, or answers again. */
+    static void report(Path path, boolean answers) {
+        if (answers) {
+            LOG.log(System.Logger.Level.INFO, "{0} answers again", path);
+        } else {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "{0} does not answer. CoreLink uses the last known values, and writes changes later. Check"
+                            + " the disk, or the file server",
+                    path);
+        }
+    }
+
     private boolean isUnanswered() {
         Future<?> earlier = unanswered;
         return earlier != null && !earlier.isDone();
@@ -84,16 +97,12 @@ public final class FileCalls {
             T answer = call.get(LONGEST.toMillis(), TimeUnit.MILLISECONDS);
             if (unanswered != null) {
                 unanswered = null;
-                LOG.log(System.Logger.Level.INFO, "{0} answers again", path);
+                report(path, true);
             }
             return Optional.of(answer);
         } catch (TimeoutException e) {
             if (unanswered == null) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "{0} does not answer. CoreLink uses the last known values, and writes changes later. Check"
-                                + " the disk, or the file server",
-                        path);
+                report(path, false);
             }
             unanswered = call;
             return Optional.empty();

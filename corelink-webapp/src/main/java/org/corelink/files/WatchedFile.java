@@ -73,10 +73,16 @@ public final class WatchedFile<T> {
 
     /** The settings that apply now; empty without a file. */
     public Optional<T> read() {
-        return calls.read(this::look).orElse(applied);
+        return calls.read(this::readBlocking).orElse(applied);
     }
 
-    private synchronized Optional<T> look() {
+    /** The settings of the last read. */
+    public Optional<T> applied() {
+        return applied;
+    }
+
+    /** The same as {@link #read} for a thread that may wait for the disk without a limit. */
+    public synchronized Optional<T> readBlocking() {
         try {
             Content<T> content = reader.read(path);
             boolean keeps = rule == WhileInvalid.PREVIOUS && !content.problems().isEmpty();

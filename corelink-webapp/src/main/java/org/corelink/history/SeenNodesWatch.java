@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.corelink.files.FolderWatch;
 import org.corelink.files.WriteLog;
 import org.corelink.gossip.GossipNode;
 import org.corelink.gossip.Member;
@@ -21,13 +22,12 @@ import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.RejectedSource;
 import org.corelink.history.SeenNodes.SeenNode;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatingThread;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the file of {@link SeenNodes} current while the console runs. One thread of its own. */
+/** Keeps the file of {@link SeenNodes} current while the console runs. For one thread. */
 @Impure
-public final class SeenNodesWatch implements AutoCloseable {
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
+public final class SeenNodesWatch {
+    private static final Duration INTERVAL = Duration.ofSeconds(4);
     private static final Set<MemberState> PRESENT = EnumSet.of(MemberState.ONLINE, MemberState.SUSPECT);
 
     /** The reasons for which gossip rejects a node of this cluster that has older or newer keys. */
@@ -37,9 +37,7 @@ public final class SeenNodesWatch implements AutoCloseable {
     private final Supplier<List<SeenNode>> gossip;
     private final InstantSource clock;
     private final WriteLog writes;
-    private final RepeatingThread thread = new RepeatingThread("seen-nodes");
 
-    // These belong to the one thread.
     private SeenNodes written = new SeenNodes(List.of(), Instant.EPOCH);
 
     /** A watch that only works when {@link #update} is called. */
@@ -52,15 +50,16 @@ public final class SeenNodesWatch implements AutoCloseable {
     }
 
     /**
-     * Keeps the file current until it is closed.
+     * Keeps the file current from now on.
      *
-     * @param caPort port that a node has published for a CA on it
+     * @param caPorts the ports that nodes have published for their CAs
      */
-    public static SeenNodesWatch start(Path data, GossipNode gossip, Function<NodeId, @Nullable Integer> caPort) {
+    public static void start(Path data, FolderWatch folder, GossipNode gossip, Supplier<Map<NodeId, Integer>> caPorts) {
         SeenNodesWatch watch = new SeenNodesWatch(
-                data, () -> nodes(gossip.view().members(), gossip.rejectedSources(), caPort), InstantSource.system());
-        watch.thread.repeat("writing the seen nodes", INTERVAL, watch::update);
-        return watch;
+                data,
+                () -> nodes(gossip.view().members(), gossip.rejectedSources(), caPorts.get()::get),
+                InstantSource.system());
+        folder.repeat("writing the seen nodes", INTERVAL, watch::update);
     }
 
     /** The nodes of other hosts that send gossip to this one, sorted by address. */
@@ -91,10 +90,5 @@ public final class SeenNodesWatch implements AutoCloseable {
         if (writes.attempt(() -> now.write(data))) {
             written = now;
         }
-    }
-
-    @Override
-    public void close() {
-        thread.close();
     }
 }

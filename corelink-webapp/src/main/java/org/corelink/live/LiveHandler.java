@@ -36,6 +36,7 @@ final class LiveHandler extends AbstractReflectorAtmosphereHandler {
     private final LiveForms forms;
     private final SecureCookie displayCookie;
     private final Predicate<String> displays;
+    private final Runnable onOpened;
 
     /**
      * A handler of pages whose messages {@code forms} counts.
@@ -43,7 +44,8 @@ final class LiveHandler extends AbstractReflectorAtmosphereHandler {
      * @param displayCookie the cookie with the key of a display link
      * @param displays whether the display link with this key is valid now
      */
-    LiveHandler(LiveForms forms, SecureCookie displayCookie, Predicate<String> displays) {
+    LiveHandler(LiveForms forms, SecureCookie displayCookie, Predicate<String> displays, Runnable onOpened) {
+        this.onOpened = onOpened;
         this.forms = forms;
         this.displayCookie = displayCookie;
         this.displays = displays;
@@ -66,6 +68,7 @@ final class LiveHandler extends AbstractReflectorAtmosphereHandler {
         page.addEventListener(new Forget());
         page.suspend(isPoll ? LONGEST_POLL_MS : -1);
         forms.onGreeted(page);
+        onOpened.run();
         // The session may have ended before this channel was one of those that are closed with it.
         if (display ? hasExpired(page) : hasEnded(session)) {
             page.close();

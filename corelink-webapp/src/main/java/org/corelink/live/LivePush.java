@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The thread that sends changes of the view to all pages and API clients. Each change is computed and encoded once, and
- * all pages receive the same bytes.
+ * all pages receive the same bytes. The thread rests while there are no pages and no clients.
  */
 @Impure
 public final class LivePush implements AutoCloseable {
@@ -40,6 +40,11 @@ public final class LivePush implements AutoCloseable {
     private final Condition wake = lock.newCondition();
     private boolean changed;
     private boolean closed;
+
+    private boolean isResting;
+
+    /** When a page was last rendered or open. */
+    private long neededNanos = System.nanoTime() - KEPT.toNanos();
 
     /** Whether gossip reads its sockets for the next push. */
     private boolean isReading;
@@ -94,12 +99,46 @@ public final class LivePush implements AutoCloseable {
     public void onChange() {
         lock.lock();
         try {
-            changed = true;
-            isReading = false;
-            wake.signal();
+            if (!isResting || !skip()) {
+                // A thread that knows of a change waits for its time already.
+                boolean isNews = isResting || isReading || !changed;
+                changed = true;
+                isReading = false;
+                isResting = false;
+                if (isNews) {
+                    wake.signal();
+                }
+            }
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Ends the rest if a page or a client has connected. Any thread; returns at once. */
+    public void lookForViewers() {
+        lock.lock();
+        try {
+            if (isResting) {
+                onChange();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Goes to the newest view without computing an update. Returns false if a page or a client needs updates. */
+    private boolean skip() {
+        long now = System.nanoTime();
+        if (channel.isOpen()) {
+            neededNanos = now;
+        }
+        ClusterView newest = sources.views().get();
+        if (now - neededNanos < KEPT.toNanos() || !listener.skipTo(newest)) {
+            return false;
+        }
+        shown = newest;
+        former.clear();
+        return true;
     }
 
     /** Everything that has changed since a revision, or all if that is too old or null. */
@@ -111,8 +150,14 @@ public final class LivePush implements AutoCloseable {
 
     /** The view at which the next update starts. A page that is rendered from it misses nothing. */
     public ClusterView shown() {
-        ClusterView last = shown;
-        return last.revision() == 0 ? sources.views().get() : last;
+        lock.lock();
+        try {
+            neededNanos = System.nanoTime();
+            lookForViewers();
+            return shown.revision() == 0 ? sources.views().get() : shown;
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** The view of this revision, if it was sent a short time ago. */
@@ -140,7 +185,9 @@ public final class LivePush implements AutoCloseable {
         try {
             long wait = waitNanos(lastPush);
             while (!closed && wait > 0) {
-                wake.awaitNanos(wait);
+                isResting = skip();
+                wake.awaitNanos(isResting ? Long.MAX_VALUE : wait);
+                isResting = false;
                 wait = waitNanos(lastPush);
             }
             changed = false;
@@ -242,6 +289,11 @@ public final class LivePush implements AutoCloseable {
          * @param nowNanos in the time base of {@link System#nanoTime()}
          */
         void onChange(ViewChange change, long nowNanos);
+
+        /** Goes to this view without a change, unless it needs all changes now. Returns whether it has done so. Any thread. */
+        default boolean skipTo(ClusterView view) {
+            return false;
+        }
     }
 
     /** Carries messages to every open page. Never blocks; a page that cannot keep up loses messages, never delays others. */
@@ -252,6 +304,12 @@ public final class LivePush implements AutoCloseable {
         default boolean hasClients() {
             return clients() > 0;
         }
+
+        /** The same with the pages that only get the number of alerts. */
+        boolean isOpen();
+
+        /** Sets the task that runs after a page has connected. */
+        void whenOpened(Runnable task);
 
         void broadcast(LiveMessage message);
 

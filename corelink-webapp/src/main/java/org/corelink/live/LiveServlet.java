@@ -20,6 +20,7 @@ import org.atmosphere.cpr.AtmosphereServlet;
 import org.atmosphere.cpr.Broadcaster;
 import org.atmosphere.cpr.BroadcasterConfig;
 import org.atmosphere.interceptor.HeartbeatInterceptor;
+import org.atmosphere.interceptor.IdleResourceInterceptor;
 import org.corelink.auth.ConsoleCookies;
 import org.corelink.auth.SecureCookie;
 import org.corelink.live.LiveBroadcaster.PollCache;
@@ -45,7 +46,7 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel 
     /** Of such a message, and of a page that has not asked for so long. Seconds. */
     private static final String KEPT_SECONDS = "30";
 
-    private static final String CLEANING_SECONDS = "10";
+    private static final String CLEANING_SECONDS = "30";
 
     /** A page that takes nothing for so long is given up. */
     private static final String WRITE_TIMEOUT_MS = "10000";
@@ -57,6 +58,8 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel 
 
     /** Null until the container has called {@link #init}, from another thread than those that push. */
     private transient volatile @Nullable Broadcaster broadcaster;
+
+    private transient volatile Runnable onOpened = () -> {};
 
     private final transient LiveForms forms = new LiveForms();
     private final transient Predicate<String> displays;
@@ -80,7 +83,11 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel 
         // The requests of WebSockets do not know their context.
         SecureCookie cookie = ConsoleCookies.of(config.getServletContext()).display();
         framework.addAtmosphereHandler(
-                PATH, new LiveHandler(forms, cookie, displays), PATH, List.of(new TrackMessageSizeInterceptor()));
+                PATH,
+                new LiveHandler(forms, cookie, displays, () -> onOpened.run()),
+                PATH,
+                List.of(new TrackMessageSizeInterceptor()));
+        framework.interceptor(new LostPages());
         Broadcaster opened = framework.getBroadcasterFactory().lookup(PATH, true);
         PollCache cache = new PollCache(forms::isStream);
         cache.configure(framework.getAtmosphereConfig());
@@ -107,7 +114,10 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel 
         framework.addInitParameter(ApplicationConfig.BROADCASTER_WAIT_TIME, NO_WAIT);
         // A beat would be timed anew with every message. The server speaks every 3 s anyway.
         framework.addInitParameter(
-                ApplicationConfig.DISABLE_ATMOSPHEREINTERCEPTORS, HeartbeatInterceptor.class.getName());
+                ApplicationConfig.DISABLE_ATMOSPHEREINTERCEPTORS,
+                HeartbeatInterceptor.class.getName() + "," + IdleResourceInterceptor.class.getName());
+        // The default is a thread for each processor, and each timer wakes two of them.
+        framework.addInitParameter(ApplicationConfig.SCHEDULER_THREADPOOL_MAXSIZE, "1");
         framework.addInitParameter(ApplicationConfig.UUIDBROADCASTERCACHE_MAX_PER_CLIENT, CACHED_PER_CLIENT);
         framework.addInitParameter(ApplicationConfig.UUIDBROADCASTERCACHE_MESSAGE_TTL, KEPT_SECONDS);
         framework.addInitParameter(ApplicationConfig.UUIDBROADCASTERCACHE_CLIENT_IDLETIME, KEPT_SECONDS);
@@ -154,6 +164,17 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel 
     public int clients() {
         Broadcaster open = broadcaster;
         return open == null ? 0 : Math.max(0, open.getAtmosphereResources().size() - forms.onlyAlerts());
+    }
+
+    @Override
+    public boolean isOpen() {
+        Broadcaster open = broadcaster;
+        return open != null && !open.getAtmosphereResources().isEmpty();
+    }
+
+    @Override
+    public void whenOpened(Runnable task) {
+        onOpened = task;
     }
 
     @Override

@@ -46,7 +46,7 @@ public final class NodeSampler implements AutoCloseable {
     public NodeSampler(String version, SamplerTiming timing, NodeSources sources, Consumer<NodeState> listener) {
         this.timing = timing;
         thread = Thread.ofPlatform().daemon().name("corelink-sampler").unstarted(this::run);
-        SamplingCycle.Readers readers = new SamplingCycle.Readers(this::oneThread, () -> LockSupport.unpark(thread));
+        SamplingCycle.Readers readers = new SamplingCycle.Readers(this::oneThread, this::onReading);
         watch = new SamplingCycle(version, timing, sources, readers, listener);
     }
 
@@ -63,6 +63,13 @@ public final class NodeSampler implements AutoCloseable {
     public void resample() {
         watch.askAll();
         LockSupport.unpark(thread);
+    }
+
+    /** Ends the long pause between two samples if somebody has begun to watch. Any thread. */
+    public void lookForViewers() {
+        if (watch.hasNewViewer()) {
+            LockSupport.unpark(thread);
+        }
     }
 
     /** Publishes the state with the changes of the console. It reads no source. Any thread. */
@@ -92,6 +99,13 @@ public final class NodeSampler implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Readings that began together wake the thread once. */
+    private void onReading() {
+        if (!watch.isStarting(System.nanoTime())) {
+            LockSupport.unpark(thread);
         }
     }
 

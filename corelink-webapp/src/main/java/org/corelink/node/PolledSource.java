@@ -25,8 +25,8 @@ final class PolledSource<T> {
     private final Runnable onDone;
     private volatile @Nullable Timed<T> newest;
 
-    // Used by the polling thread only.
-    private @Nullable Long askedNanos;
+    // Written by the polling thread only.
+    private volatile @Nullable Long askedNanos;
 
     // Guarded by this.
     private boolean busy;
@@ -104,7 +104,7 @@ final class PolledSource<T> {
         return settled;
     }
 
-    private synchronized boolean isBusy() {
+    synchronized boolean isBusy() {
         return busy;
     }
 

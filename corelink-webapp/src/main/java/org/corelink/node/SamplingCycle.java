@@ -45,6 +45,7 @@ final class SamplingCycle {
 
     private volatile boolean askAll;
     private volatile boolean isChanged;
+    private volatile boolean isQuick;
 
     private @Nullable GpuMemory memory;
     private @Nullable Activity activity;
@@ -107,9 +108,13 @@ final class SamplingCycle {
         boolean quick = watched || Objects.requireNonNull(activity).isWithin(SamplerTiming.LIVELY, nowNanos);
         boolean isRequested = askAll || isChanged;
         isChanged = false;
+        isQuick = quick;
         long due = ask(nowNanos, quick ? timing.interval() : timing.idleInterval());
-        if (!isRequested && published != null && all.stream().anyMatch(source -> source.isStarting(nowNanos))) {
-            return Math.min(due, nowNanos + SamplerTiming.TOGETHER.toNanos());
+        if (isStarting(nowNanos)) {
+            due = Math.min(due, nowNanos + SamplerTiming.TOGETHER.toNanos());
+            if (!isRequested && published != null) {
+                return due;
+            }
         }
         if (!isRequested && areAllSettled() && !quick && !isOlder(timing.refresh(), nowNanos)) {
             // Nothing but the time has changed.
@@ -123,10 +128,23 @@ final class SamplingCycle {
         activity = Objects.requireNonNull(activity).after(state, nowNanos);
         // Who watches sees how old the readings are, also of a node on which nothing changes.
         publish(new Timed<>(state, nowNanos), watched ? timing.interval() : timing.refresh());
-        return due;
+        // The new state can be the begin of a lively time.
+        return activity.isWithin(SamplerTiming.LIVELY, nowNanos)
+                ? Math.min(due, nowNanos + timing.interval().toNanos())
+                : due;
     }
 
-    /** Returns when there is something to ask again; at least once an interval it looks whether somebody watches. */
+    /** Whether somebody has begun to watch during the long pause between two samples. Any thread. */
+    boolean hasNewViewer() {
+        return !isQuick && sources.watched().getAsBoolean();
+    }
+
+    /** Whether a reading has just begun, so that the next cycle is due soon. Any thread. */
+    boolean isStarting(long nowNanos) {
+        return all.stream().anyMatch(source -> source.isStarting(nowNanos));
+    }
+
+    /** Returns when there is something to ask again. While a source is slow, its readings age, and its deadline nears. */
     private long ask(long nowNanos, Duration interval) {
         if (askAll) {
             askAll = false;
@@ -134,14 +152,15 @@ final class SamplingCycle {
                 source.expire(nowNanos, timing.interval());
             }
         }
-        long soonest = timing.interval().toNanos();
+        long soonest = interval.toNanos();
         for (PolledSource<?> source : List.of(gpus, links, host)) {
             soonest = Math.min(soonest, source.poll(nowNanos, interval) - nowNanos);
         }
         for (PolledSource<?> source : List.of(clock, disk, machine)) {
             soonest = Math.min(soonest, source.poll(nowNanos, SamplerTiming.SLOW_INTERVAL) - nowNanos);
         }
-        return nowNanos + soonest;
+        boolean isAnyBusy = all.stream().anyMatch(PolledSource::isBusy);
+        return nowNanos + (isAnyBusy ? Math.min(soonest, timing.interval().toNanos()) : soonest);
     }
 
     /** Polls each source, and then uses its newest reading. */
@@ -153,9 +172,9 @@ final class SamplingCycle {
         return settled;
     }
 
-    /** Whether the published state is current, or was never published. */
+    /** Whether the published state is about so old, or was never published. Readings end a little earlier or later each time. */
     private boolean isOlder(Duration age, long nowNanos) {
-        return published == null || nowNanos - published.nanos() >= age.toNanos();
+        return published == null || nowNanos - published.nanos() >= age.toNanos() * 0.98;
     }
 
     private NodeState compose(GpuSample sample, long nowNanos) {

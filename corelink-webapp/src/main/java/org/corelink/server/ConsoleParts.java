@@ -2,8 +2,10 @@ package org.corelink.server;
 
 import java.io.IOException;
 import java.time.Clock;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.corelink.api.EventStreams;
@@ -22,6 +24,7 @@ import org.corelink.feature.event.CardStore;
 import org.corelink.feature.event.SimulatedCards;
 import org.corelink.feature.manager.ClusterControl;
 import org.corelink.feature.usage.PublishedHours;
+import org.corelink.files.FolderWatch;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.GossipListener;
 import org.corelink.gossip.GossipNode;
@@ -57,6 +60,7 @@ import org.jspecify.annotations.Nullable;
 /** Creates the parts of the console, and starts them. */
 final class ConsoleParts {
     private final Console console = new Console();
+    private final FolderWatch folder;
     private final RecentViewers attention;
     private final StoredIdentity identity;
     private final PublishedStates states;
@@ -82,6 +86,7 @@ final class ConsoleParts {
         console.add(Permission.class, login.permission());
         console.add(StepUp.class, new StepUp(login.signIn(), login.dialogs(), login.sessions()));
         login.processEnder().ifPresent(ender -> console.add(ProcessEnder.class, ender));
+        folder = console.add(FolderWatch.class, console.run(new FolderWatch(config.data())));
         attention = console.add(RecentViewers.class, new RecentViewers(System.nanoTime()));
         GossipSettings settings = config.settings().gossip();
         gossip = console.add(
@@ -155,7 +160,7 @@ final class ConsoleParts {
             parts.console.close();
             throw StartFailure.ofGossip(e, config);
         }
-        parts.startPush();
+        parts.startPush(channel, login);
         return parts.console;
     }
 
@@ -181,7 +186,7 @@ final class ConsoleParts {
             console.run(PeerResolver.start(config.settings().gossip().peers(), started::usePeers));
         }
         keyring.ifPresent(keys -> watchKeys(config, keys, started));
-        console.run(SeenNodesWatch.start(config.data(), started, this::caPort));
+        SeenNodesWatch.start(config.data(), folder, started, this::caPorts);
         node.start(
                 started,
                 features::published,
@@ -211,12 +216,15 @@ final class ConsoleParts {
                 .orElse(List.of());
     }
 
-    private @Nullable Integer caPort(NodeId id) {
-        return watch.view()
-                .node(id)
-                .map(known -> known.state().value(NodeMetric.CA_PORT))
-                .map(Double::intValue)
-                .orElse(null);
+    private Map<NodeId, Integer> caPorts() {
+        Map<NodeId, Integer> ports = new HashMap<>();
+        for (NodeView known : watch.view().nodes()) {
+            Double port = known.state().value(NodeMetric.CA_PORT);
+            if (port != null) {
+                ports.put(known.id(), port.intValue());
+            }
+        }
+        return ports;
     }
 
     private void watchKeys(ServerConfig config, Keyring keys, GossipNode started) {
@@ -239,12 +247,16 @@ final class ConsoleParts {
         };
     }
 
-    private void startPush() {
+    private void startPush(LiveChannel channel, LoginService login) {
         push.start();
+        channel.whenOpened(this::lookForViewers);
         console.add(LivePush.class, console.run(push));
         console.add(EventStreams.class, console.run(streams));
         SleepMeter sleep = new SleepMeter();
         console.run(new PeriodicTasks(
+                new RepeatedTask("a look for viewers", this::lookForViewers),
+                new RepeatedTask("a look at the data folder", folder::look),
+                new RepeatedTask("a look for old sessions", login::sweep),
                 new RepeatedTask("a look for events", () -> events.look(System.nanoTime())),
                 new RepeatedTask("a look at the history", () -> {
                     history.onSlept(sleep.look());
@@ -254,6 +266,12 @@ final class ConsoleParts {
                 new RepeatedTask("a look at the stored history", () -> store.look(System.nanoTime())),
                 new RepeatedTask("a look at the readings", () -> readings.look(System.nanoTime())),
                 new RepeatedTask("a comparison of the nodes", () -> diagnosis.look(features))));
+    }
+
+    /** Sampler and push rest while no person and no program looks. */
+    private void lookForViewers() {
+        node.lookForViewers();
+        push.lookForViewers();
     }
 
     private int activeAlerts() {

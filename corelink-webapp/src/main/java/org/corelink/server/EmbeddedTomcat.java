@@ -17,6 +17,7 @@ import org.apache.catalina.Context;
 import org.apache.catalina.LifecycleException;
 import org.apache.catalina.LifecycleState;
 import org.apache.catalina.core.StandardContext;
+import org.apache.catalina.core.StandardServer;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.catalina.valves.ErrorReportValve;
 import org.apache.tomcat.util.modeler.Registry;
@@ -33,6 +34,8 @@ public final class EmbeddedTomcat implements AutoCloseable {
     /** Who starts the server by settings alone has given it the cluster's keys to read. */
     private static final Eviction NOT_HERE =
             Eviction.refusedBecause("This console can read the cluster's keys and not make new ones.");
+
+    private static final int BACKGROUND_SECONDS = 60;
 
     private final Tomcat tomcat;
     private final CertificateWatch certificates;
@@ -93,6 +96,9 @@ public final class EmbeddedTomcat implements AutoCloseable {
         Registry.disableRegistry();
         Tomcat tomcat = new Tomcat();
         tomcat.setBaseDir(workDirectory(config).toString());
+        // Both timers would wake an idle node every 10 s. SessionGuard ends sessions, and no listener needs the event.
+        tomcat.getEngine().setBackgroundProcessorDelay(BACKGROUND_SECONDS);
+        ((StandardServer) tomcat.getServer()).setPeriodicEventDelay(0);
         CertificateWatch certificates = new CertificateWatch(config);
         tomcat.setConnector(TlsConnector.of(config, tlsFiles(config)));
         tomcat.getHost()

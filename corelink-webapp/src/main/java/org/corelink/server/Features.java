@@ -33,6 +33,7 @@ import org.corelink.feature.site.Sites;
 import org.corelink.feature.sleep.Sleep;
 import org.corelink.feature.usage.Usage;
 import org.corelink.feature.usage.UsageReports;
+import org.corelink.files.FolderWatch;
 import org.corelink.history.ReadingRecorder;
 import org.corelink.node.HostReading;
 
@@ -62,7 +63,8 @@ record Features(List<Feature> all) {
                         console.add(
                                 Differences.class,
                                 new Differences(config.data(), console.get(ReadingRecorder.class)::recent)),
-                        console.add(Sites.class, Sites.start(config.data(), console::view)),
+                        console.add(
+                                Sites.class, Sites.start(config.data(), console.get(FolderWatch.class), console::view)),
                         new Ending(console),
                         console.add(
                                 Models.class,
@@ -88,6 +90,7 @@ record Features(List<Feature> all) {
                         access.certificate(),
                         node,
                         access.address(node, config.port())),
+                console.get(FolderWatch.class),
                 console::view,
                 console.get(RunWatch.class),
                 console.get(UsageReports.class),

@@ -8,9 +8,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
 import javax.security.auth.login.Configuration;
@@ -37,8 +35,10 @@ import org.corelink.auth.pam.PamClient;
 import org.corelink.auth.pam.PamPool;
 import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.console.Console;
+import org.corelink.exec.BlockingThreads;
 import org.corelink.feature.display.DisplayLinks;
 import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.RepeatingThread;
 import org.corelink.shared.StartException;
 import org.jspecify.annotations.Nullable;
 
@@ -61,8 +61,9 @@ final class LoginService implements AutoCloseable {
     private final PasswordCache passwords;
     private final TokenFile tokens;
     private final DisplayLinks displays;
-    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(
-            3, Thread.ofPlatform().daemon().name("login-", 0).factory());
+    private final RepeatingThread reviews = new RepeatingThread("login-review");
+    private final RepeatingThread groups = new RepeatingThread("login-groups");
+    private final ExecutorService writer = BlockingThreads.upTo(1, "login-sessions");
 
     private LoginService(AccountCheck accounts, RoleFile roles, ServerConfig config) {
         this.accounts = accounts;
@@ -120,13 +121,14 @@ final class LoginService implements AutoCloseable {
     }
 
     private void startTimers() {
-        timer.execute(() -> audit.load(auditFile));
-        var _ = timer.scheduleAtFixedRate(
-                new RepeatedTask("the end of old sessions", sessions::sweep), 1, 1, TimeUnit.SECONDS);
-        var _ = timer.scheduleWithFixedDelay(
-                new RepeatedTask("the review of accounts", this::reviewAll), 0, REVIEW.toSeconds(), TimeUnit.SECONDS);
-        var _ = timer.scheduleWithFixedDelay(
-                new RepeatedTask("a look for groups", roles::lookForGroups), 0, REVIEW.toSeconds(), TimeUnit.SECONDS);
+        reviews.repeat("the review of accounts", REVIEW, this::reviewAll);
+        groups.repeat("a look for groups", REVIEW, roles::lookForGroups);
+        writer.execute(() -> audit.load(auditFile));
+    }
+
+    /** Ends old sessions. Called every second; never waits. */
+    void sweep() {
+        sessions.sweep(step -> writer.execute(new RepeatedTask("the end of old sessions", step)));
     }
 
     private void reviewAll() {
@@ -201,7 +203,9 @@ final class LoginService implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        reviews.close();
+        groups.close();
+        writer.shutdownNow();
         accounts.close();
     }
 

@@ -10,6 +10,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.console.Console;
 import org.corelink.console.ConsoleGossip;
+import org.corelink.files.FolderWatch;
 import org.corelink.gossip.GossipNode;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
@@ -71,7 +72,11 @@ final class OwnNode {
         this.states = states;
         labels = console.add(
                 LabelWatch.class,
-                console.run(LabelWatch.start(config.data(), config.settings().labels(), this::publish)));
+                LabelWatch.start(
+                        config.data(),
+                        console.get(FolderWatch.class),
+                        config.settings().labels(),
+                        this::publish));
         boot = console.run(BootWatch.ofThisHost(config.data()));
         KernelLog.start(this::send).ifPresent(log -> console.add(KernelLog.class, console.run(log)));
     }
@@ -139,6 +144,14 @@ final class OwnNode {
         NodeSampler running = sampler;
         if (running != null) {
             running.publish();
+        }
+    }
+
+    /** Reads the GPUs at once if a person or a program has begun to need the newest readings. */
+    void lookForViewers() {
+        NodeSampler running = sampler;
+        if (running != null) {
+            running.lookForViewers();
         }
     }
 

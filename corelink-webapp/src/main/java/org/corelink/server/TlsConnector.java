@@ -37,7 +37,7 @@ final class TlsConnector {
 
     /** A connector that is not bound yet; it fails loudly when it cannot be. */
     static Connector of(ServerConfig config, TlsFiles files) {
-        Http11NioProtocol http11 = new Http11NioProtocol(
+        Http11NioProtocol http11 = new RestingProtocol(
                 config.settings().access().certificate().isPresent() ? new AddressTls() : new NioEndpoint());
         http11.setSSLEnabled(true);
         http11.addUpgradeProtocol(new Http2Protocol());

@@ -44,6 +44,14 @@ class EventStreamsTest {
         return streams.open(StreamKind.CLUSTER, PROGRAM).orElseThrow();
     }
 
+    @Test
+    void viewsAreOnlySkippedWithoutClients() {
+        assertThat(streams.skipTo(view(7))).isTrue();
+        open();
+        assertThat(encoded).extracting(ClusterView::revision).containsExactly(7L);
+        assertThat(streams.skipTo(view(8))).isFalse();
+    }
+
     /** What the reader has got when it is cut. */
     private String read(EventStreams.Opened opened) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream() {

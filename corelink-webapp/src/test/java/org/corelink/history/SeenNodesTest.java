@@ -31,19 +31,17 @@ class SeenNodesTest {
 
     @Test
     void nodesAreReadAsTheyWereWritten() throws Exception {
-        try (SeenNodesWatch watch = watch(data)) {
-            watch.update();
-        }
+        SeenNodesWatch watch = watch(data);
+        watch.update();
         assertThat(SeenNodes.read(data)).isEqualTo(new SeenNodes(gossip, NOW));
     }
 
     @Test
     void timeAdvancesWhileTheConsoleRunsAndShowsItsEnd() throws Exception {
-        try (SeenNodesWatch watch = watch(data)) {
-            watch.update();
-            time = NOW.plus(SeenNodes.REFRESH);
-            watch.update();
-        }
+        SeenNodesWatch watch = watch(data);
+        watch.update();
+        time = NOW.plus(SeenNodes.REFRESH);
+        watch.update();
         assertThat(SeenNodes.read(data).time()).isEqualTo(time);
         assertThat(SeenNodes.read(data).isCurrent(time.plusSeconds(60))).isTrue();
         assertThat(SeenNodes.read(data).isCurrent(time.plus(Duration.ofMinutes(5))))
@@ -52,11 +50,10 @@ class SeenNodesTest {
 
     @Test
     void nodeThatEndsIsRemovedAtOnce() throws Exception {
-        try (SeenNodesWatch watch = watch(data)) {
-            watch.update();
-            gossip = List.of(ALPHA);
-            watch.update();
-        }
+        SeenNodesWatch watch = watch(data);
+        watch.update();
+        gossip = List.of(ALPHA);
+        watch.update();
         assertThat(SeenNodes.read(data).nodes()).containsExactly(ALPHA);
     }
 
@@ -70,20 +67,18 @@ class SeenNodesTest {
     void damagedLinesAreNoNodesAndTheConsoleReplacesThem() throws Exception {
         Files.writeString(data.resolve(SeenNodes.FILE), "\0\0\n\nhost.example alpha\n10.1.2.4\n10.1.");
         assertThat(SeenNodes.read(data).nodes()).containsExactly(UNREADABLE);
-        try (SeenNodesWatch watch = watch(data)) {
-            watch.update();
-        }
+        SeenNodesWatch watch = watch(data);
+        watch.update();
         assertThat(SeenNodes.read(data).nodes()).isEqualTo(gossip);
     }
 
     @Test
     void fileIsWrittenAsSoonAsTheFolderIsUsableAgain() throws Exception {
         Path later = data.resolve("later");
-        try (SeenNodesWatch watch = watch(later)) {
-            watch.update();
-            Files.createDirectory(later);
-            watch.update();
-        }
+        SeenNodesWatch watch = watch(later);
+        watch.update();
+        Files.createDirectory(later);
+        watch.update();
         assertThat(SeenNodes.read(later).nodes()).isEqualTo(gossip);
     }
 

@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.ViewChange;
 import org.corelink.gossip.MemberState;
 import org.corelink.live.LivePush.LiveChannel;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +47,16 @@ class LivePushTest {
         @Override
         public int clients() {
             return open.get();
+        }
+
+        @Override
+        public boolean isOpen() {
+            return hasClients();
+        }
+
+        @Override
+        public void whenOpened(Runnable task) {
+            throw new AssertionError("the push does not ask for this");
         }
 
         @Override
@@ -187,6 +198,57 @@ class LivePushTest {
         pages.open.set(1);
         show(view(6, node("a", 60)));
         assertThat(update().from()).isEqualTo(5);
+    }
+
+    /** Follows the views as the stream of the API does without clients. */
+    private final class NoClients implements LivePush.ChangeListener {
+        private final BlockingQueue<ClusterView> skipped = new LinkedBlockingQueue<>();
+
+        @Override
+        public void onChange(ViewChange change, long nowNanos) {
+            turns.add(change.to());
+        }
+
+        @Override
+        public boolean skipTo(ClusterView view) {
+            return skipped.add(view);
+        }
+    }
+
+    private LivePush resting() throws InterruptedException {
+        pages.open.set(0);
+        NoClients listener = new NoClients();
+        LivePush resting = new LivePush("b00t", new LivePush.Sources(newest::get, () -> 0), pages, listener, () -> {});
+        resting.start();
+        assertThat(listener.skipped.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
+        return resting;
+    }
+
+    @Test
+    void withoutViewersNoUpdateIsComputedAndANewPageGetsTheNewestView() throws Exception {
+        try (LivePush resting = resting()) {
+            for (int revision = 1; revision <= 5; revision++) {
+                newest.set(view(revision, node("a", revision)));
+                resting.onChange();
+            }
+            assertThat(turns).isEmpty();
+            assertThat(resting.shown().revision()).isEqualTo(5);
+        }
+    }
+
+    @Test
+    void pageThatConnectsEndsTheRest() throws Exception {
+        try (LivePush resting = resting()) {
+            newest.set(view(1, node("a", 10)));
+            resting.onChange();
+            newest.set(view(2, node("a", 97)));
+            pages.open.set(1);
+            resting.lookForViewers();
+
+            ReceivedUpdate first = update();
+            assertThat(first.from()).isEqualTo(1);
+            assertThat(ReceivedUpdate.text(first.gpu("a", 0).get("util"))).isEqualTo("97 %");
+        }
     }
 
     @Test

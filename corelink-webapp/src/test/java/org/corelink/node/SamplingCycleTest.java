@@ -237,6 +237,40 @@ class SamplingCycleTest {
     }
 
     @Test
+    void idleNodeSleepsUntilTheNextSampleOrViewer() {
+        watched = false;
+        SamplingCycle watch = watch(gpus, Runnable::run);
+        long now = 0;
+        while (now < seconds(20)) {
+            now = watch.doWork(now);
+        }
+        assertThat(watch.doWork(now) - now).isEqualTo(seconds(5));
+        assertThat(watch.hasNewViewer()).isFalse();
+
+        watched = true;
+        assertThat(watch.hasNewViewer()).isTrue();
+        assertThat(watch.doWork(now + seconds(2))).isEqualTo(now + seconds(3));
+        assertThat(watch.hasNewViewer()).isFalse();
+    }
+
+    @Test
+    void eachIdleSampleIsPublishedAlsoIfItEndsSoonerThanTheLast() {
+        watched = false;
+        SamplingCycle watch = watch(gpus, gpuExecutor);
+        long now = 0;
+        for (int sample = 0; sample < 30; sample++) {
+            if (sample == 20) {
+                published.clear();
+            }
+            watch.doWork(now);
+            gpuExecutor.release();
+            watch.doWork(now + millis(sample % 2 == 0 ? 40 : 5));
+            now += seconds(5);
+        }
+        assertThat(published).hasSize(10);
+    }
+
+    @Test
     void aWatcherIsServedWithinASecond() {
         Counting counting = new Counting();
         watched = false;

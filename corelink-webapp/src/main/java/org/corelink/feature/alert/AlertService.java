@@ -29,6 +29,7 @@ import org.corelink.feature.alert.PersonalMessages.Personal;
 import org.corelink.feature.alert.Response.Verdict;
 import org.corelink.feature.run.RunWatch;
 import org.corelink.feature.usage.UsageReports;
+import org.corelink.files.FolderWatch;
 import org.corelink.node.alert.AlertCopy;
 import org.corelink.node.alert.AlertReading;
 import org.corelink.shared.Impure;
@@ -118,9 +119,17 @@ public final class AlertService implements AutoCloseable {
      * @param publish makes this node publish {@link #reading} soon; returns at once
      */
     public static AlertService start(
-            Options options, Supplier<ClusterView> views, RunWatch runs, UsageReports usage, Runnable publish) {
+            Options options,
+            FolderWatch folder,
+            Supplier<ClusterView> views,
+            RunWatch runs,
+            UsageReports usage,
+            Runnable publish) {
         WebProxy.allowPasswords();
         AlertService service = new AlertService(options, views, runs, usage, publish);
+        service.file.watch(folder);
+        // The first look must not take an unread file for a missing file.
+        service.timer.execute(service.file::look);
         Runnable look = new RepeatedTask("a look for alerts", service::look);
         var _ = service.timer.scheduleWithFixedDelay(look, 1, LOOK.toSeconds(), TimeUnit.SECONDS);
         return service;
@@ -150,7 +159,6 @@ public final class AlertService implements AutoCloseable {
     }
 
     private void look() {
-        file.look();
         SettingsCopy.State content = file.state();
         AlertSettings settings = content.settings();
         ClusterView view = views.get();
@@ -383,6 +391,7 @@ public final class AlertService implements AutoCloseable {
     private void apply(Runnable change) {
         await(() -> {
             change.run();
+            file.look();
             look();
         });
     }

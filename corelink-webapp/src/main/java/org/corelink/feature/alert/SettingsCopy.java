@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.corelink.files.FolderWatch;
 import org.corelink.files.SettingsFile;
 import org.corelink.files.SettingsFile.SettingsEntry;
 import org.corelink.files.SettingsFile.SettingsException;
@@ -21,7 +22,7 @@ import org.corelink.shared.PrivateFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's copy of the file of alerts. One thread reads it, any thread may ask for the result.
+ * This node's copy of the file of alerts. Any thread.
  */
 @Impure
 final class SettingsCopy {
@@ -32,7 +33,6 @@ final class SettingsCopy {
 
     private final Path file;
     private final WatchedFile<State> watched;
-    private volatile State state = NONE;
 
     SettingsCopy(Path file) {
         this.file = file;
@@ -50,16 +50,24 @@ final class SettingsCopy {
             @Nullable AlertCopy copy,
             @Nullable String problem) {}
 
+    /** Without previous settings, the valid lines apply, so that one invalid line does not silence all channels. */
     State state() {
-        return state;
+        State applied = watched.applied().orElse(NONE);
+        List<String> problems = watched.problems();
+        return new State(
+                applied.settings(), applied.copy(), problems.isEmpty() ? null : SettingsFile.summary(problems));
     }
 
-    /** Reads the file. Without previous settings, the valid lines apply, so that one invalid line does not silence all channels. */
+    /** Reads the file now. */
     void look() {
-        State applied = watched.read().orElse(NONE);
-        List<String> problems = watched.problems();
-        state = new State(
-                applied.settings(), applied.copy(), problems.isEmpty() ? null : SettingsFile.summary(problems));
+        var _ = watched.read();
+    }
+
+    /** Reads the file regularly from now on. */
+    void watch(FolderWatch folder) {
+        folder.repeat("a look at the file of alerts", FolderWatch.ROUND, () -> {
+            var _ = watched.readBlocking();
+        });
     }
 
     private static Content<State> read(Path file) throws IOException {
@@ -95,7 +103,7 @@ final class SettingsCopy {
         }
         try {
             AlertSettings next = AlertFile.parse(SettingsFile.parse(text.getBytes(StandardCharsets.UTF_8)));
-            List<Channel> known = state.settings().allChannels().toList();
+            List<Channel> known = state().settings().allChannels().toList();
             next.allChannels()
                     .filter(channel -> channel.isPrivileged()
                             && (password == null || !password.isOf(channel))

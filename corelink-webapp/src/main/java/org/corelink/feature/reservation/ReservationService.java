@@ -19,7 +19,6 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.Row;
 import org.corelink.feature.reservation.ReservationControl.Result;
-import org.corelink.files.FileCalls;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.GpuProcess;
@@ -40,7 +39,6 @@ import org.jspecify.annotations.Nullable;
 public final class ReservationService implements ReservationControl {
     private final NodeId self;
     private final Path data;
-    private final FileCalls restart;
     private final AllocationWatch jobs;
     private final ReservationBook book;
     private final PlanBook plans;
@@ -90,7 +88,6 @@ public final class ReservationService implements ReservationControl {
         this.publish = publish;
         this.jobs = jobs;
         this.data = data;
-        restart = new FileCalls(data);
         book = new ReservationBook(data, jobs::allocations);
         plans = new PlanBook(data);
         exchange = new ReservationExchange(self, this::decide, publish);
@@ -117,9 +114,13 @@ public final class ReservationService implements ReservationControl {
         return book.line().size();
     }
 
+    /** Reads whether a restart waits in the line for GPUs. Blocks. */
+    void readRestart() {
+        book.setRestart(RestartNotice.since(data).orElse(null));
+    }
+
     /** Ends what is over; called each second. */
     public void look() {
-        restart.read(() -> RestartNotice.since(data)).ifPresent(since -> book.setRestart(since.orElse(null)));
         boolean hasBegun = plans.look(Instant.now(), request -> book.apply(request, false));
         if (book.look() || hasBegun) {
             publish.run();

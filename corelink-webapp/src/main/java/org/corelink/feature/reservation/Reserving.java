@@ -20,6 +20,7 @@ import org.corelink.console.ConsoleFacts;
 import org.corelink.feature.Feature;
 import org.corelink.feature.reservation.ReservationControl.Result;
 import org.corelink.feature.reservation.ReservationService.Accounts;
+import org.corelink.files.FolderWatch;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.Gpu;
 import org.corelink.node.AllocationWatch;
@@ -61,6 +62,8 @@ public final class Reserving implements Feature {
                         (node, booking) -> simulated().flatMap(plans -> plans.apply(node, booking)),
                         publish))
                 : Optional.empty();
+        service.ifPresent(running ->
+                console.get(FolderWatch.class).repeat("a look for a restart", FolderWatch.ROUND, running::readRestart));
     }
 
     /** Simulated nodes start after the features. */

@@ -23,13 +23,13 @@ import org.corelink.feature.Feature;
 import org.corelink.feature.site.SiteClient.SiteException;
 import org.corelink.feature.site.SiteStatus.Answers;
 import org.corelink.feature.site.SiteStatus.Failure;
+import org.corelink.files.FolderWatch;
 import org.corelink.files.SettingsFile;
 import org.corelink.files.WatchedFile;
 import org.corelink.files.WatchedFile.Content;
 import org.corelink.files.WatchedFile.WhileInvalid;
 import org.corelink.shared.Impure;
 import org.corelink.shared.RepeatedTask;
-import org.corelink.shared.RepeatingThread;
 
 /**
  * Requests the summary of each site every 30 s, as long as there is a file of sites: so the API answers at once, and the duration of
@@ -39,7 +39,7 @@ import org.corelink.shared.RepeatingThread;
 public final class Sites implements Feature {
     public static final String FILE = "sites";
 
-    private static final Duration LOOK = Duration.ofSeconds(5);
+    private static final Duration LOOK = Duration.ofSeconds(4);
     private static final long PERIOD = Duration.ofSeconds(30).toNanos();
 
     private final Path path;
@@ -48,12 +48,11 @@ public final class Sites implements Feature {
     private final SiteClient client;
     private final Map<Site, Answers> answers = new ConcurrentHashMap<>();
     private final ExecutorService requests = BlockingThreads.upTo(SiteFile.MOST_SITES, "site-request");
-    private final RepeatingThread thread = new RepeatingThread("sites");
 
     /** Empty without a file. */
     private volatile Optional<SiteFile> file = Optional.empty();
 
-    // Only the timer uses it.
+    // Only the thread of the folder uses it.
     private final Map<Site, Request> last = new HashMap<>();
 
     private Sites(Path data, Supplier<ClusterView> views) {
@@ -76,9 +75,9 @@ public final class Sites implements Feature {
      * @param data the data folder of this node
      * @param views the newest view of the own site
      */
-    public static Sites start(Path data, Supplier<ClusterView> views) {
+    public static Sites start(Path data, FolderWatch folder, Supplier<ClusterView> views) {
         Sites sites = new Sites(data, views);
-        sites.thread.repeat("a look at the sites", LOOK, sites::look);
+        folder.repeat("a look at the sites", LOOK, sites::look);
         return sites;
     }
 
@@ -113,7 +112,7 @@ public final class Sites implements Feature {
     }
 
     private void look() {
-        Optional<SiteFile> read = watched.read();
+        Optional<SiteFile> read = watched.readBlocking();
         List<String> problems = watched.problems();
         file = read.isEmpty() && problems.isEmpty()
                 ? read
@@ -163,7 +162,6 @@ public final class Sites implements Feature {
 
     @Override
     public void close() {
-        thread.close();
         requests.shutdownNow();
     }
 }

@@ -17,7 +17,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.console.Console;
 import org.corelink.console.ConsoleGossip;
 import org.corelink.feature.Feature;
-import org.corelink.files.FileCalls;
+import org.corelink.files.FolderWatch;
 import org.corelink.node.HostReading;
 import org.corelink.node.machine.HardwareAddresses;
 import org.corelink.node.machine.WakeReading;
@@ -28,14 +28,13 @@ import org.corelink.shared.Impure;
 public final class Sleep implements Feature {
     private static final System.Logger LOG = System.getLogger(Sleep.class.getName());
 
-    private static final Duration STEP = Duration.ofSeconds(5);
+    private static final Duration STEP = Duration.ofSeconds(4);
 
     /** Time in which a node that was woken learns that from the state of this node. */
     private static final Duration ANNOUNCEMENT = Duration.ofMinutes(5);
 
     private final Console console;
     private final WokenHosts woken;
-    private final FileCalls calls;
     private final StoredAddresses stored;
     private final GpuUse use;
     private final Waking waking;
@@ -45,10 +44,11 @@ public final class Sleep implements Feature {
     public Sleep(Console console, Path data) {
         this.console = console;
         woken = new WokenHosts(data);
-        calls = new FileCalls(data);
         stored = new StoredAddresses(data);
         use = new GpuUse(data);
         waking = new Waking(WakePacket::send, woken);
+        console.get(FolderWatch.class)
+                .repeat("a look at woken hosts", STEP, () -> reading = read(console.view(), Instant.now()));
     }
 
     @Override
@@ -95,7 +95,6 @@ public final class Sleep implements Feature {
         if (!now.time().isBefore(looked.plus(STEP)) || now.time().isBefore(looked)) {
             looked = now.time();
             stored.look(view);
-            reading = calls.read(() -> read(view, now.time())).orElse(reading);
         }
     }
 

@@ -2,12 +2,13 @@ package org.corelink.node.label;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Executor;
+import org.corelink.files.FolderWatch;
 import org.corelink.files.SettingsEdit;
 import org.corelink.files.SettingsFile;
 import org.corelink.files.SettingsFile.SettingsEntry;
@@ -17,29 +18,28 @@ import org.corelink.files.WatchedFile.Content;
 import org.corelink.files.WatchedFile.WhileInvalid;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
-import org.corelink.shared.RepeatingThread;
 
 /**
  * Reads the labels of this node every two seconds, from the file {@value #FILE} of its data folder. Invalid lines are logged and
- * ignored. One thread of its own, because the folder may be on a remote disk.
+ * ignored.
  */
 @Impure
-public final class LabelWatch implements AutoCloseable {
+public final class LabelWatch {
     public static final String FILE = "labels";
 
     private static final int MAX_BYTES = 1 << 20;
-    private static final Duration LOOK = Duration.ofSeconds(2);
 
     private final Path file;
     private final WatchedFile<List<Label>> watched;
     private final List<Label> options;
     private final Runnable onChange;
-    private final RepeatingThread thread = new RepeatingThread("label-watch");
+    private final Executor thread;
 
     private volatile List<Label> labels;
 
     /** A watch that reads nothing yet: see {@link #start}. */
-    LabelWatch(Path data, List<Label> options, Runnable onChange) {
+    LabelWatch(Path data, Executor thread, List<Label> options, Runnable onChange) {
+        this.thread = thread;
         this.file = data.resolve(FILE);
         this.options = List.copyOf(options);
         this.onChange = onChange;
@@ -54,9 +54,9 @@ public final class LabelWatch implements AutoCloseable {
      * @param options labels from the options of this node
      * @param onChange called on the thread of the watch after each change
      */
-    public static LabelWatch start(Path data, List<Label> options, Runnable onChange) {
-        LabelWatch watch = new LabelWatch(data, options, onChange);
-        watch.thread.repeat("a look at the labels", LOOK, watch::look);
+    public static LabelWatch start(Path data, FolderWatch folder, List<Label> options, Runnable onChange) {
+        LabelWatch watch = new LabelWatch(data, folder::run, options, onChange);
+        folder.repeat("a look at the labels", FolderWatch.ROUND, watch::look);
         return watch;
     }
 
@@ -90,7 +90,7 @@ public final class LabelWatch implements AutoCloseable {
                             : result.problems().getLast());
         }
         PrivateFile.replace(file, after);
-        thread.run(this::look);
+        thread.execute(this::look);
         return published;
     }
 
@@ -104,7 +104,8 @@ public final class LabelWatch implements AutoCloseable {
 
     /** Reads the file once. If it cannot be read, the labels stay as they are. */
     void look() {
-        List<Label> inFile = watched.read().orElseGet(() -> read(List.of()).settings());
+        List<Label> inFile =
+                watched.readBlocking().orElseGet(() -> read(List.of()).settings());
         List<Label> now = RestartNotice.addTo(inFile, file.resolveSibling(""), Instant.now());
         if (!now.equals(labels)) {
             labels = now;
@@ -119,10 +120,5 @@ public final class LabelWatch implements AutoCloseable {
     private Content<List<Label>> read(List<SettingsEntry> entries) {
         LabelFile content = LabelFile.of(entries, ZoneId.systemDefault(), options);
         return new Content<>(content.labels(), content.problems());
-    }
-
-    @Override
-    public void close() {
-        thread.close();
     }
 }

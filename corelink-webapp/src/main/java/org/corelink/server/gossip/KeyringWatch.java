@@ -43,7 +43,7 @@ public final class KeyringWatch implements AutoCloseable {
     }
 
     void look() {
-        var _ = file.read();
+        var _ = file.readBlocking();
     }
 
     /** Gossip rejects the keys of another cluster by an exception. */

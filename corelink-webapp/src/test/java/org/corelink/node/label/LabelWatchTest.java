@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,12 +23,7 @@ class LabelWatchTest {
 
     @BeforeEach
     void prepare() {
-        watch = new LabelWatch(data, List.of(OPTION), () -> changes++);
-    }
-
-    @AfterEach
-    void end() {
-        watch.close();
+        watch = new LabelWatch(data, Runnable::run, List.of(OPTION), () -> changes++);
     }
 
     @Test
