@@ -116,7 +116,7 @@ final class SamplingCycle {
                 return due;
             }
         }
-        if (!isRequested && areAllSettled() && !quick && !isOlder(timing.refresh(), nowNanos)) {
+        if (!isRequested && areAllSettled() && !quick && !isOlder(idleRefresh(), nowNanos)) {
             // Nothing but the time has changed.
             return due;
         }
@@ -127,11 +127,16 @@ final class SamplingCycle {
         NodeState state = compose(memory.at(nowNanos), nowNanos);
         activity = Objects.requireNonNull(activity).after(state, nowNanos);
         // Who watches sees how old the readings are, also of a node on which nothing changes.
-        publish(new Timed<>(state, nowNanos), watched ? timing.interval() : timing.refresh());
+        publish(new Timed<>(state, nowNanos), watched ? timing.interval() : idleRefresh());
         // The new state can be the begin of a lively time.
         return activity.isWithin(SamplerTiming.LIVELY, nowNanos)
                 ? Math.min(due, nowNanos + timing.interval().toNanos())
                 : due;
+    }
+
+    /** A little less than the refresh, because a reading can end sooner than the last, and the next cycle is a whole pause away. */
+    private Duration idleRefresh() {
+        return timing.refresh().minus(timing.refresh().dividedBy(50));
     }
 
     /** Whether somebody has begun to watch during the long pause between two samples. Any thread. */
@@ -172,9 +177,9 @@ final class SamplingCycle {
         return settled;
     }
 
-    /** Whether the published state is about so old, or was never published. Readings end a little earlier or later each time. */
+    /** Whether the published state is current, or was never published. */
     private boolean isOlder(Duration age, long nowNanos) {
-        return published == null || nowNanos - published.nanos() >= age.toNanos() * 0.98;
+        return published == null || nowNanos - published.nanos() >= age.toNanos();
     }
 
     private NodeState compose(GpuSample sample, long nowNanos) {
