@@ -150,6 +150,10 @@ final class NodeJson {
         if (metrics.contains(NodeMetric.CPU)) {
             SystemReading system = state.host().system();
             json.text("kernel", system.kernel()).text("bootId", system.bootId());
+            List<String> addresses = system.machine().wake().writtenAddresses();
+            if (!addresses.isEmpty()) {
+                json.texts("hardwareAddresses", addresses);
+            }
         }
     }
 

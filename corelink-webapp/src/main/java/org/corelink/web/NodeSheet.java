@@ -117,6 +117,7 @@ public record NodeSheet(List<FactGroup> groups, List<GpuSheet> gpus) {
 
     private static List<Fact> machine(MachineReading machine) {
         List<Fact> facts = new ArrayList<>();
+        machine.wake().writtenAddresses().forEach(address -> facts.add(Fact.of("hardwareAddress", address)));
         for (Disk disk : machine.disks()) {
             Cell used = Quantity.memory(disk.totalMiB() - disk.freeMiB(), disk.totalMiB());
             facts.add(Fact.of("mount", disk.mount(), used));

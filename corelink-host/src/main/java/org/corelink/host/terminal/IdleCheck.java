@@ -23,14 +23,23 @@ public record IdleCheck(Duration idle, PersonUse people) {
 
     /** Why the node is not idle; empty if it is. */
     public Optional<String> use(ClusterSource source, Instant now) throws ConsoleException, InterruptedException {
-        Optional<String> gpus = gpus(WakeList.of(source).gpusUsed(), Uptime.now(), now);
-        if (gpus.isPresent()) {
-            return gpus;
+        WakeList list = WakeList.of(source);
+        Optional<String> reason = neverWoken(list).or(() -> gpus(list.gpusUsed(), Uptime.now(), now));
+        if (reason.isPresent()) {
+            return reason;
         }
         Optional<String> plan = plan(source.object("/api/v1/reservations", Map.of()), source.self(), now);
         return plan.isPresent()
                 ? plan
                 : people.since(now.minus(idle)).map(use -> use + " in the last " + TypedDuration.text(idle));
+    }
+
+    /** Many computers do not wake, and would stay off until somebody presses their button. */
+    static Optional<String> neverWoken(WakeList list) {
+        return list.wasWoken()
+                ? Optional.empty()
+                : Optional.of("it was never woken, so it could stay off. Switch it off once by hand, and run"
+                        + " corelink --wake with its name on another node");
     }
 
     Optional<String> gpus(Optional<Instant> used, Duration uptime, Instant now) {

@@ -14,10 +14,11 @@ import org.corelink.shared.JsonObject;
  * The nodes that can be woken, as the console reports them.
  *
  * @param interfaces of this node that the cluster uses
+ * @param wasWoken whether this node was woken once
  * @param gpusUsed when GPUs of this node were last used or reserved; empty if unknown
  * @param nodes all other nodes
  */
-public record WakeList(List<String> interfaces, Optional<Instant> gpusUsed, List<OtherHost> nodes) {
+public record WakeList(List<String> interfaces, boolean wasWoken, Optional<Instant> gpusUsed, List<OtherHost> nodes) {
     public WakeList {
         interfaces = List.copyOf(interfaces);
         nodes = List.copyOf(nodes);
@@ -28,6 +29,7 @@ public record WakeList(List<String> interfaces, Optional<Instant> gpusUsed, List
         try {
             return new WakeList(
                     answer.list("interfaces", String.class),
+                    Boolean.TRUE.equals(answer.fields().get("wasWoken")),
                     answer.text("gpusUsed").map(Instant::parse),
                     answer.list("nodes", JsonObject.class).stream()
                             .map(WakeList::host)

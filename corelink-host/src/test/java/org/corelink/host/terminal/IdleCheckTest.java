@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.corelink.exec.ChildProcess;
 import org.corelink.feature.sleep.PersonUse;
@@ -24,6 +25,15 @@ class IdleCheckTest {
         Optional<Instant> used = Optional.of(NOW.minus(Duration.ofMinutes(unusedMinutes)));
         assertThat(CHECK.gpus(used, Duration.ofMinutes(uptimeMinutes), NOW).isEmpty())
                 .isEqualTo(isIdle);
+    }
+
+    @Test
+    void nodeMustHaveBeenWokenOnce() {
+        assertThat(IdleCheck.neverWoken(new WakeList(List.of(), false, Optional.empty(), List.of()))
+                        .orElse(""))
+                .contains("never woken", "corelink --wake");
+        assertThat(IdleCheck.neverWoken(new WakeList(List.of(), true, Optional.empty(), List.of())))
+                .isEmpty();
     }
 
     @Test

@@ -14,6 +14,7 @@ class WakeListTest {
     private static final List<String> CARD = List.of("3cecef001122");
     private static final WakeList LIST = new WakeList(
             List.of("eth0"),
+            false,
             Optional.empty(),
             List.of(
                     new OtherHost("a4", "ws4", "left", CARD),

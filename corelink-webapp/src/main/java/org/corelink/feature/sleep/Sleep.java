@@ -63,8 +63,9 @@ public final class Sleep implements Feature {
 
     @Override
     public List<Route> routes() {
-        return List.of(
-                Route.json("/api/v1/wake", call -> call.answer(WakeJson.of(interfaces(), use.last(), others()))));
+        return List.of(Route.json(
+                "/api/v1/wake",
+                call -> call.answer(WakeJson.of(interfaces(), reading.isProven(), use.last(), others()))));
     }
 
     private List<String> interfaces() {

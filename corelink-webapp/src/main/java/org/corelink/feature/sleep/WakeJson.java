@@ -13,10 +13,12 @@ final class WakeJson {
      * The document.
      *
      * @param interfaces of this node that the cluster uses
+     * @param wasWoken whether this node was woken once
      * @param gpusUsed when GPUs of this node were last used or reserved
      */
-    static byte[] of(List<String> interfaces, Optional<Instant> gpusUsed, List<OtherHost> nodes) {
+    static byte[] of(List<String> interfaces, boolean wasWoken, Optional<Instant> gpusUsed, List<OtherHost> nodes) {
         return JsonFields.document(json -> json.texts("interfaces", interfaces)
+                .flag("wasWoken", wasWoken)
                 .text("gpusUsed", gpusUsed.orElse(null))
                 .objects("nodes", nodes, WakeJson::write));
     }

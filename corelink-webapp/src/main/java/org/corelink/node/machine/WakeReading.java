@@ -1,6 +1,7 @@
 package org.corelink.node.machine;
 
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -37,6 +38,14 @@ public record WakeReading(List<String> addresses, boolean isProven, List<String>
                 .filter(address -> ADDRESS.matcher(address).matches())
                 .distinct()
                 .limit(MOST)
+                .toList();
+    }
+
+    /** The addresses as people write them: {@code 3c:ec:ef:00:11:22}. */
+    public List<String> writtenAddresses() {
+        return addresses.stream()
+                .map(address ->
+                        HexFormat.ofDelimiter(":").formatHex(HexFormat.of().parseHex(address)))
                 .toList();
     }
 

@@ -15,6 +15,6 @@ public final class SampleWake {
         return Route.json(
                 "/api/v1/wake",
                 call -> call.answer(WakeJson.of(
-                        List.of("eth0"), Optional.of(Instant.parse("2026-11-23T09:00:00Z")), List.of(OFF))));
+                        List.of("eth0"), true, Optional.of(Instant.parse("2026-11-23T09:00:00Z")), List.of(OFF))));
     }
 }

@@ -42,4 +42,10 @@ class HardwareAddressesTest {
         write("br0/lower_vnet3/address", "fe:54:00:00:00:01");
         assertThat(of("br0")).containsExactly("3cecef000000", "3cecef000001");
     }
+
+    @Test
+    void addressesAreShownWithColons() {
+        assertThat(WakeReading.of("3cecef001122 proven +3cecef001133").writtenAddresses())
+                .containsExactly("3c:ec:ef:00:11:22");
+    }
 }
