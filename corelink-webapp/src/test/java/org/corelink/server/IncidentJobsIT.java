@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.corelink.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -55,6 +56,12 @@ class IncidentJobsIT {
         browser = new TestBrowser(server.port());
         keyboard = new Keyboard(browser);
         browser.signIn("cluster.xhtml", admin);
+    }
+
+    /** On a busy machine, the tests take longer than the five minutes for which a password counts. */
+    @BeforeEach
+    void confirmPassword() {
+        browser.confirmPassword(admin.password());
     }
 
     @AfterAll
