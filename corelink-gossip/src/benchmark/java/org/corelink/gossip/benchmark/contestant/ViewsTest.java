@@ -28,7 +28,7 @@ class ViewsTest {
     }
 
     @Test
-    void whoNeverShowsItIsNamed() throws InterruptedException {
+    void nodeThatNeverShowsTheStateIsListed() throws InterruptedException {
         Wait wait = views.expect(List.of(0, 1), System.nanoTime(), view -> view.state("n") == State.ONLINE);
         views.accept(change(0, State.ONLINE, 0, System.nanoTime()));
 
@@ -36,7 +36,7 @@ class ViewsTest {
     }
 
     @Test
-    void whatIsShownAlreadyNeedsNoChange() throws InterruptedException {
+    void stateThatIsShownAlreadyTakesNoTime() throws InterruptedException {
         views.accept(change(2, State.ONLINE, 0, SECOND));
 
         Wait wait = views.expect(List.of(2), 5 * SECOND, view -> view.online() == 1);
@@ -54,7 +54,7 @@ class ViewsTest {
     }
 
     @Test
-    void whoStartsAnewShowsNothing() throws InterruptedException {
+    void restartedNodeHasAnEmptyView() throws InterruptedException {
         views.accept(change(0, State.ONLINE, 0, SECOND));
         views.forget(0);
         Wait wait = views.expect(List.of(0), SECOND, view -> view.alive() == 0);
