@@ -75,6 +75,7 @@ import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.MachineReading.Port;
 import org.corelink.node.machine.PreviousBoot;
+import org.corelink.node.machine.WakeReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.system.SystemReading;
@@ -238,11 +239,12 @@ public final class Snapshots {
                                 "4d5c",
                                 List.of(new Label("gpu-class", "a\"b\\"), new Label("rack", "r3")),
                                 new MachineReading(
-                                        List.of(new Disk("/", 100_000, 50_000)),
-                                        List.of(new HangingMount("/home", "nas:/home")),
-                                        List.of(new Port("mlx5_0/1", 100_000, 200_000, 2)),
-                                        List.of("libc6"),
-                                        new PreviousBoot(PreviousBoot.End.SHUTDOWN, ""))),
+                                                List.of(new Disk("/", 100_000, 50_000)),
+                                                List.of(new HangingMount("/home", "nas:/home")),
+                                                List.of(new Port("mlx5_0/1", 100_000, 200_000, 2)),
+                                                List.of("libc6"),
+                                                new PreviousBoot(PreviousBoot.End.SHUTDOWN, ""))
+                                        .with(WakeReading.of("3cecef001122"))),
                         new GpuSample.Origin("NVML", "libnvidia-ml.so.1 is loaded", "the driver hung"),
                         ReadingAges.of(source -> 500L))
                 .withUsage(List.of(new UserUsage("anna", 90, 480, 60)))
