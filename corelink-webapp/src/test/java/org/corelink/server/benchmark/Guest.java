@@ -65,11 +65,15 @@ final class Guest implements AutoCloseable {
         return gossipPort;
     }
 
-    /** Its first process. */
-    ProcStat main() throws IOException {
+    void requireAlive() throws IOException {
         if (!process.isAlive()) {
             throw new IOException(name + " has ended:\n" + Files.readString(log));
         }
+    }
+
+    /** Its first process. */
+    ProcStat main() throws IOException {
+        requireAlive();
         return new ProcStat(process.pid());
     }
 

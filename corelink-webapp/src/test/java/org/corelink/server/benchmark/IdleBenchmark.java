@@ -69,6 +69,10 @@ final class IdleBenchmark {
             System.exit(2);
             return;
         }
+        // Ctrl-C does not end programs that are stopped.
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(
+                        () -> ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly)));
         try {
             benchmark.run();
         } finally {
@@ -89,7 +93,12 @@ final class IdleBenchmark {
             keep(SimulatedNeighbours.start(NEIGHBOURS, member.gossipPort()));
         }
         // The compiler of the JVM needs minutes until it has seen all code that runs every few seconds.
-        TimeUnit.SECONDS.sleep(settle);
+        for (int second = 0; second < settle; second++) {
+            TimeUnit.SECONDS.sleep(1);
+            for (Guest guest : alone) {
+                guest.requireAlive();
+            }
+        }
         Map<Guest, Double> idle = idle(alone, members);
         TestAccount account = keep(TestAccount.create("corelink-bench"));
         pages(members, idle, account);
