@@ -14,7 +14,7 @@ import org.corelink.api.AccessFilter.Grant;
 import org.corelink.api.ApiResponse.Problem;
 import org.corelink.api.ApiServlet.HttpTransfer;
 import org.corelink.api.StreamClient.StreamKind;
-import org.corelink.exec.BlockingThreads;
+import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
 
 /** Opens a stream, and writes it from a thread of its own. */

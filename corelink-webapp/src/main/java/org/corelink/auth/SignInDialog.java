@@ -9,7 +9,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.corelink.auth.SignIn.SignInOutcome;
 import org.corelink.auth.pam.PamPrompt;
-import org.corelink.exec.BlockingThreads;
+import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 

@@ -16,6 +16,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.exec.ContainerUser.Evidence;
+import org.corelink.files.BlockingThreads;
 
 /**
  * Finds the user of a container. Its user ids are not those of the host: id 1000 of an image is not the first account here. So only what is

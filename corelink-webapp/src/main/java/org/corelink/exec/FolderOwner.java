@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.corelink.files.BlockingThreads;
 
 /**
  * The owner of a folder that users have chosen, which can be on a file server that does not answer.

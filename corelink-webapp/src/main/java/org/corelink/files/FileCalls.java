@@ -7,9 +7,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -27,22 +26,13 @@ public final class FileCalls {
     /** A busy disk can need longer than a second to write. */
     private static final Duration LONGEST = Duration.ofSeconds(2);
 
-    private static final Duration IDLE = Duration.ofSeconds(10);
-
     private final Path path;
-    private final ThreadPoolExecutor thread;
+    private final ExecutorService thread;
     private volatile @Nullable Future<?> unanswered;
 
     public FileCalls(Path path) {
         this.path = path;
-        thread = new ThreadPoolExecutor(
-                1,
-                1,
-                IDLE.toMillis(),
-                TimeUnit.MILLISECONDS,
-                new LinkedBlockingQueue<>(),
-                Thread.ofPlatform().daemon().name("file-" + path.getFileName()).factory());
-        thread.allowCoreThreadTimeOut(true);
+        thread = BlockingThreads.upTo(1, "file-" + path.getFileName());
     }
 
     /** What the call returns; empty without an answer. */

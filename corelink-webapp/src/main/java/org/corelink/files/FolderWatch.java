@@ -5,12 +5,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.LoggedTask;
+import org.corelink.shared.TaskThread;
 
 /**
  * Repeats all regular reads of a folder in one thread, so that an idle node wakes up once for all of them. Its callers never wait for the
@@ -21,12 +19,9 @@ public final class FolderWatch implements AutoCloseable {
     /** Time between two rounds. */
     public static final Duration ROUND = Duration.ofSeconds(2);
 
-    private static final System.Logger LOG = System.getLogger(FolderWatch.class.getName());
-
     private final Path folder;
     private final List<Task> tasks = new CopyOnWriteArrayList<>();
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("folder-watch").factory());
+    private final TaskThread thread = new TaskThread("folder-watch");
 
     // Only the caller of look() uses these.
     private long seconds;
@@ -46,14 +41,13 @@ public final class FolderWatch implements AutoCloseable {
      * @param pause a multiple of {@link #ROUND}
      */
     public void repeat(String what, Duration pause, Runnable task) {
-        Runnable read = new RepeatedTask(what, task);
-        tasks.add(new Task(read, Math.max(1, pause.dividedBy(ROUND))));
-        run(read);
+        tasks.add(new Task(new LoggedTask(what, task), Math.max(1, pause.dividedBy(ROUND))));
+        thread.run(what, task);
     }
 
     /** Runs a task once, as soon as the present round has ended. Any thread. */
     public void run(Runnable task) {
-        var _ = submit(task);
+        thread.run("reading " + folder, task);
     }
 
     /** Starts a round if it is due, and if the last round has ended. Called every second. */
@@ -67,7 +61,7 @@ public final class FolderWatch implements AutoCloseable {
             FileCalls.report(folder, !isHanging);
         }
         if (round.isDone()) {
-            round = submit(() -> read(second / ROUND.toSeconds()));
+            round = thread.after("reading " + folder, Duration.ZERO, () -> read(second / ROUND.toSeconds()));
         }
     }
 
@@ -79,18 +73,9 @@ public final class FolderWatch implements AutoCloseable {
         }
     }
 
-    private Future<?> submit(Runnable task) {
-        try {
-            return thread.submit(task);
-        } catch (RejectedExecutionException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the console has ended", e);
-            return CompletableFuture.completedFuture(null);
-        }
-    }
-
     /** Interrupts the present task, and starts no further task. */
     @Override
     public void close() {
-        thread.shutdownNow();
+        thread.close();
     }
 }

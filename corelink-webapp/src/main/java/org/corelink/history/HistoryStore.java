@@ -5,18 +5,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.corelink.cluster.ClusterState;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.StoredNode;
 import org.corelink.files.WriteLog;
 import org.corelink.history.EventLog.ClusterEvent;
-import org.corelink.node.LastWrite;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
-import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.TaskThread;
 
 /**
  * Keeps events and nodes in the folder {@code history} for the next start of the console. A thread of its own writes, so that a
@@ -41,8 +38,7 @@ public final class HistoryStore implements AutoCloseable {
     private final WriteLog writes;
     private final EventRecorder recorder;
     private final ClusterState cluster;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("history").factory());
+    private final TaskThread thread = new TaskThread("history");
 
     private final AtomicBoolean writing = new AtomicBoolean();
 
@@ -98,13 +94,13 @@ public final class HistoryStore implements AutoCloseable {
     public void look(long nowNanos) {
         boolean paused = writes.isFailing() && nowNanos - triedNanos < RETRY.toNanos();
         if (!paused && (hasNewEvents() || isNodesDue(nowNanos)) && writing.compareAndSet(false, true)) {
-            thread.execute(new RepeatedTask("storing events and nodes", () -> {
+            thread.run("storing events and nodes", () -> {
                 try {
                     save(isNodesDue(nowNanos));
                 } finally {
                     writing.set(false);
                 }
-            }));
+            });
         }
     }
 
@@ -156,8 +152,8 @@ public final class HistoryStore implements AutoCloseable {
     /** Writes everything that is new and ends the thread. */
     @Override
     public void close() {
-        thread.execute(new RepeatedTask("the last storing of events and nodes", () -> save(true)));
-        if (!LastWrite.await(thread)) {
+        thread.run("the last storing of events and nodes", () -> save(true));
+        if (!thread.finish(TaskThread.LAST_WRITE)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the disk of {0} is too slow: the newest events are not stored",

@@ -13,7 +13,7 @@ import org.corelink.node.kubernetes.PodGpus;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.slurm.SlurmJobs;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatingThread;
+import org.corelink.shared.TaskThread;
 
 /**
  * Finds the GPUs that Slurm and Kubernetes have allocated on this node, every five seconds. A thread of its own, because the kernel lets a
@@ -28,7 +28,7 @@ public final class AllocationWatch implements AutoCloseable {
 
     private final List<Supplier<List<Reservation>>> sources;
     private final Runnable onChange;
-    private final RepeatingThread thread = new RepeatingThread("allocation-watch");
+    private final TaskThread thread = new TaskThread("allocation-watch");
 
     private volatile List<Reservation> allocations = List.of();
 
@@ -71,7 +71,7 @@ public final class AllocationWatch implements AutoCloseable {
     /** Reads all sources now, and waits for the result. Any thread. */
     public void renew() {
         // The next regular look reports a failure.
-        CompletableFuture.runAsync(this::look, thread::run)
+        CompletableFuture.runAsync(this::look, task -> thread.run("reading the jobs of Slurm and Kubernetes", task))
                 .exceptionally(_ -> null)
                 .completeOnTimeout(null, LONGEST_LOOK.toMillis(), TimeUnit.MILLISECONDS)
                 .join();

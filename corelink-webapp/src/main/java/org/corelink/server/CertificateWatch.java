@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.feature.manager.ConnectorControl;
-import org.corelink.shared.RepeatingThread;
+import org.corelink.shared.TaskThread;
 
 /** Uses renewed certificates for new connections. A renewal replaces the certificate and the key separately. */
 final class CertificateWatch implements AutoCloseable {
@@ -16,7 +16,7 @@ final class CertificateWatch implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
     private final List<Path> files;
-    private final RepeatingThread thread = new RepeatingThread("certificate-watch");
+    private final TaskThread thread = new TaskThread("certificate-watch");
     private String used;
     private String last;
 

@@ -49,7 +49,7 @@ import org.corelink.server.gossip.KeyringWatch;
 import org.corelink.server.gossip.PeerResolver;
 import org.corelink.server.gossip.StoredIdentity;
 import org.corelink.server.gossip.StoredKeyring;
-import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.LoggedTask;
 import org.corelink.shared.SleepMeter;
 import org.corelink.shared.StartException;
 import org.corelink.simulation.SimulatedNodes;
@@ -254,18 +254,18 @@ final class ConsoleParts {
         console.add(EventStreams.class, console.run(streams));
         SleepMeter sleep = new SleepMeter();
         console.run(new PeriodicTasks(
-                new RepeatedTask("a look for viewers", this::lookForViewers),
-                new RepeatedTask("a look at the data folder", folder::look),
-                new RepeatedTask("a look for old sessions", login::sweep),
-                new RepeatedTask("a look for events", () -> events.look(System.nanoTime())),
-                new RepeatedTask("a look at the history", () -> {
+                new LoggedTask("a look for viewers", this::lookForViewers),
+                new LoggedTask("a look at the data folder", folder::look),
+                new LoggedTask("a look for old sessions", login::sweep),
+                new LoggedTask("a look for events", () -> events.look(System.nanoTime())),
+                new LoggedTask("a look at the history", () -> {
                     history.onSlept(sleep.look());
                     history.look(System.nanoTime());
                 }),
-                new RepeatedTask("a look at nodes that are gone", () -> watch.look(System.nanoTime())),
-                new RepeatedTask("a look at the stored history", () -> store.look(System.nanoTime())),
-                new RepeatedTask("a look at the readings", () -> readings.look(System.nanoTime())),
-                new RepeatedTask("a comparison of the nodes", () -> diagnosis.look(features))));
+                new LoggedTask("a look at nodes that are gone", () -> watch.look(System.nanoTime())),
+                new LoggedTask("a look at the stored history", () -> store.look(System.nanoTime())),
+                new LoggedTask("a look at the readings", () -> readings.look(System.nanoTime())),
+                new LoggedTask("a comparison of the nodes", () -> diagnosis.look(features))));
     }
 
     /** Sampler and push rest while no person and no program looks. */

@@ -35,11 +35,11 @@ import org.corelink.auth.pam.PamClient;
 import org.corelink.auth.pam.PamPool;
 import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.console.Console;
-import org.corelink.exec.BlockingThreads;
 import org.corelink.feature.display.DisplayLinks;
-import org.corelink.shared.RepeatedTask;
-import org.corelink.shared.RepeatingThread;
+import org.corelink.files.BlockingThreads;
+import org.corelink.shared.LoggedTask;
 import org.corelink.shared.StartException;
+import org.corelink.shared.TaskThread;
 import org.jspecify.annotations.Nullable;
 
 /** The components of sign-in. They start before the web server and stop after it. */
@@ -61,8 +61,8 @@ final class LoginService implements AutoCloseable {
     private final PasswordCache passwords;
     private final TokenFile tokens;
     private final DisplayLinks displays;
-    private final RepeatingThread reviews = new RepeatingThread("login-review");
-    private final RepeatingThread groups = new RepeatingThread("login-groups");
+    private final TaskThread reviews = new TaskThread("login-review");
+    private final TaskThread groups = new TaskThread("login-groups");
     private final ExecutorService writer = BlockingThreads.upTo(1, "login-sessions");
 
     private LoginService(AccountCheck accounts, RoleFile roles, ServerConfig config) {
@@ -128,7 +128,7 @@ final class LoginService implements AutoCloseable {
 
     /** Ends old sessions. Called every second; never waits. */
     void sweep() {
-        sessions.sweep(step -> writer.execute(new RepeatedTask("the end of old sessions", step)));
+        sessions.sweep(step -> writer.execute(new LoggedTask("the end of old sessions", step)));
     }
 
     private void reviewAll() {

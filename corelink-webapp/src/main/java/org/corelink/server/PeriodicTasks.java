@@ -1,39 +1,32 @@
 package org.corelink.server;
 
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import org.corelink.shared.RepeatedTask;
+import java.time.Duration;
+import org.corelink.shared.LoggedTask;
+import org.corelink.shared.TaskThread;
 
 /** Runs short tasks every second in one thread, so that an idle node wakes up once for all. */
 final class PeriodicTasks implements AutoCloseable {
-    private static final int HEAP_SECONDS = 30;
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration HEAP_PERIOD = Duration.ofSeconds(30);
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("event-watch").factory());
+    private final TaskThread timer = new TaskThread("event-watch");
 
-    PeriodicTasks(RepeatedTask... everySecond) {
-        RepeatedTask carriers = new RepeatedTask("a look at the carriers", CarrierWatch::lookAtThisProcess);
-        var _ = timer.scheduleAtFixedRate(
-                () -> {
-                    for (RepeatedTask task : everySecond) {
-                        task.run();
-                    }
-                    carriers.run();
-                },
-                1,
-                1,
-                TimeUnit.SECONDS);
-        HeapWatch watch = HeapWatch.ofThisProcess();
-        Runnable heap = new RepeatedTask("a look at the heap", () -> {
-            watch.look();
+    PeriodicTasks(LoggedTask... everySecond) {
+        timer.repeatAtRate("a look at the carriers", SECOND, SECOND, () -> {
+            for (LoggedTask task : everySecond) {
+                task.run();
+            }
+            CarrierWatch.lookAtThisProcess();
+        });
+        HeapWatch heap = HeapWatch.ofThisProcess();
+        timer.repeatAtRate("a look at the heap", HEAP_PERIOD, HEAP_PERIOD, () -> {
+            heap.look();
             HeapWatch.trimNativeHeap();
         });
-        var _ = timer.scheduleAtFixedRate(heap, HEAP_SECONDS, HEAP_SECONDS, TimeUnit.SECONDS);
     }
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

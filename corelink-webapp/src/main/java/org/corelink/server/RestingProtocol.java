@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.coyote.Processor;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.tomcat.util.net.NioEndpoint;
-import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.LoggedTask;
 
 /** HTTP whose timers seldom wake an idle node. Tomcat's default is three wake-ups a second. */
 final class RestingProtocol extends Http11NioProtocol {
@@ -44,7 +44,7 @@ final class RestingProtocol extends Http11NioProtocol {
     private void schedule() {
         if (!waiting.isEmpty() && isScheduled.compareAndSet(false, true)) {
             var _ = getUtilityExecutor()
-                    .schedule(new RepeatedTask("a look at waiting requests", this::endOverdue), 1, TimeUnit.SECONDS);
+                    .schedule(new LoggedTask("a look at waiting requests", this::endOverdue), 1, TimeUnit.SECONDS);
         }
     }
 

@@ -14,9 +14,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -36,7 +33,7 @@ import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.node.usage.UserUsage;
 import org.corelink.node.wire.StateEncoder;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.TaskThread;
 
 /**
  * Nodes that exist only in this process but use real gossip. Each has its own sockets and its own address 127.77.0.N,
@@ -55,8 +52,7 @@ public final class SimulatedNodes implements AutoCloseable {
     private final List<TrafficMeter> traffic = new ArrayList<>();
     private final List<StateEncoder> encoders = new ArrayList<>();
 
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("simulation").factory());
+    private final TaskThread timer = new TaskThread("simulation");
 
     /** Numbers of the nodes, from 1. */
     private final Map<NodeId, Integer> numbers = new HashMap<>();
@@ -106,8 +102,8 @@ public final class SimulatedNodes implements AutoCloseable {
             all.close();
             throw e;
         }
-        var _ = all.timer.scheduleAtFixedRate(
-                new RepeatedTask("a step of the simulation", all::step), 1, 1, TimeUnit.SECONDS);
+        Duration second = Duration.ofSeconds(1);
+        all.timer.repeatAtRate("a step of the simulation", second, second, all::step);
         return all;
     }
 
@@ -208,7 +204,7 @@ public final class SimulatedNodes implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
         members.parallelStream().forEach(GossipNode::close);
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.corelink.exec.BlockingThreads;
+import org.corelink.files.BlockingThreads;
 import org.corelink.history.SeenNodes.SeenNode;
 import org.corelink.host.certificates.Enrolment.CaMembership;
 import org.corelink.shared.Impure;

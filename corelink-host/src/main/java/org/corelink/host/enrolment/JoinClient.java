@@ -11,8 +11,6 @@ import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -33,6 +31,7 @@ import org.corelink.host.enrolment.JoinMessages.JoinResponse;
 import org.corelink.host.enrolment.MessageFields.Bytes;
 import org.corelink.host.enrolment.TrustManagers.PinnedTrust;
 import org.corelink.shared.Impure;
+import org.corelink.shared.TaskThread;
 
 /** Lets this node join a cluster. Blocks until the deadline of the connection at most. */
 @Impure
@@ -69,8 +68,7 @@ public final class JoinClient {
      * @throws JoinException if it fails, with the cause and the next step
      */
     public Joined join(JoinToken token, HostNames self, KeyPair keys) throws JoinException {
-        try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofPlatform().daemon().name("join-deadline").factory());
+        try (TaskThread timer = new TaskThread("join-deadline");
                 SSLSocket socket = connect();
                 Tls.Deadline _ = Tls.closeAtDeadline(socket, timer)) {
             Tls.handshake(socket);

@@ -7,9 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.Enrolment;
@@ -17,6 +14,7 @@ import org.corelink.host.certificates.HostNames;
 import org.corelink.host.certificates.HostNames.Attachment;
 import org.corelink.host.certificates.JoinedNodes;
 import org.corelink.shared.Impure;
+import org.corelink.shared.TaskThread;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,8 +37,7 @@ public final class RenewalAgent implements AutoCloseable {
     private final InstantSource clock;
     private final CaPort caPort;
     private final RepeatFilter warnings = new RepeatFilter();
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("agent").factory());
+    private final TaskThread timer = new TaskThread("agent");
 
     /**
      * Does nothing before {@link #start} or {@link #renew}.
@@ -62,7 +59,7 @@ public final class RenewalAgent implements AutoCloseable {
     }
 
     public void start() {
-        var _ = timer.scheduleWithFixedDelay(this::renewOrLog, 0, INTERVAL.toSeconds(), TimeUnit.SECONDS);
+        timer.repeat("renewing certificate and keys", INTERVAL, this::renewOrLog);
     }
 
     /** Whether it serves joined nodes. */
@@ -113,24 +110,17 @@ public final class RenewalAgent implements AutoCloseable {
             renew();
         } catch (StoreException | JoinException | IOException e) {
             String message = String.valueOf(e.getMessage());
-            if (!timer.isShutdown() && warnings.isNew(message)) {
+            if (!timer.isEnding() && warnings.isNew(message)) {
                 LOG.log(System.Logger.Level.WARNING, "certificate and keys were not renewed: {0}", message);
             }
-        } catch (RuntimeException e) {
-            // A timer drops a task that throws an exception.
-            LOG.log(System.Logger.Level.ERROR, "renewing certificate and keys failed", e);
         }
     }
 
     /** Interrupts a renewal and waits for its end, so that nothing is opened or written afterwards. */
     @Override
     public void close() {
-        timer.shutdownNow();
-        try {
-            var _ = timer.awaitTermination(GRACE.toSeconds(), TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        timer.close();
+        var _ = timer.finish(GRACE);
         caPort.close();
     }
 

@@ -6,8 +6,6 @@ import java.net.Socket;
 import java.security.KeyPair;
 import java.time.InstantSource;
 import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.corelink.gossip.Keyring;
@@ -23,6 +21,7 @@ import org.corelink.host.enrolment.RenewalMessages.RenewalRequest;
 import org.corelink.host.enrolment.RenewalMessages.RenewalResponse;
 import org.corelink.host.enrolment.TrustManagers.IssuerTrust;
 import org.corelink.shared.Impure;
+import org.corelink.shared.TaskThread;
 
 /** Sends the requests of a joined node to the CA. Each request blocks until its deadline at most. */
 @Impure
@@ -78,8 +77,7 @@ public final class RenewalClient {
     }
 
     private <T> T connected(Exchange<T> exchange) throws JoinException {
-        try (ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofPlatform().daemon().name("renewal-deadline").factory());
+        try (TaskThread timer = new TaskThread("renewal-deadline");
                 SSLSocket socket = connect();
                 Tls.Deadline _ = Tls.closeAtDeadline(socket, timer)) {
             Tls.handshake(socket);

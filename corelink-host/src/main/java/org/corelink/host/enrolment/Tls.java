@@ -10,9 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -21,6 +19,7 @@ import javax.net.ssl.X509TrustManager;
 import org.corelink.host.certificates.KeyedCertificate;
 import org.corelink.host.enrolment.MessageFields.Bytes;
 import org.corelink.shared.Impure;
+import org.corelink.shared.TaskThread;
 import org.jspecify.annotations.Nullable;
 
 /** A connection of TLS 1.3 with one message in each direction. */
@@ -66,11 +65,11 @@ final class Tls {
     }
 
     /** Closes the socket at the deadline, even during a read or write. */
-    static Deadline closeAtDeadline(Closeable socket, ScheduledExecutorService timer) {
-        return new Deadline(timer.schedule(() -> close(socket), DEADLINE.toMillis(), TimeUnit.MILLISECONDS));
+    static Deadline closeAtDeadline(Closeable socket, TaskThread timer) {
+        return new Deadline(timer.after("closing a slow connection", DEADLINE, () -> close(socket)));
     }
 
-    record Deadline(ScheduledFuture<?> closing) implements AutoCloseable {
+    record Deadline(Future<?> closing) implements AutoCloseable {
         boolean isReached() {
             return closing.isDone() && !closing.isCancelled();
         }

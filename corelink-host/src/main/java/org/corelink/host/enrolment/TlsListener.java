@@ -10,16 +10,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import org.corelink.exec.BlockingThreads;
+import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
+import org.corelink.shared.TaskThread;
 
 /**
  * Listens on a port of all interfaces. Each connection has its own thread and a time limit, and their number is limited.
@@ -42,8 +41,7 @@ final class TlsListener implements AutoCloseable {
     private final ExecutorService connections;
     private final Thread listening =
             Thread.ofPlatform().daemon().name("tls-listener").unstarted(this::listen);
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("tls-deadlines").factory());
+    private final TaskThread timer = new TaskThread("tls-deadlines");
 
     private TlsListener(
             ServerSocket listener,
@@ -178,6 +176,6 @@ final class TlsListener implements AutoCloseable {
             open.forEach(Tls::close);
             Thread.currentThread().interrupt();
         }
-        timer.shutdownNow();
+        timer.close();
     }
 }

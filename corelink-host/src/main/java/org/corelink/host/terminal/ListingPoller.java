@@ -4,7 +4,7 @@ import java.time.Duration;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.search.RowSelection;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatingThread;
+import org.corelink.shared.TaskThread;
 
 /** Requests the selected rows from the console every two seconds. With its own thread. */
 @Impure
@@ -12,7 +12,7 @@ final class ListingPoller implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
 
     private final ClusterSource source;
-    private final RepeatingThread thread = new RepeatingThread("listing");
+    private final TaskThread thread = new TaskThread("listing");
     private volatile RowSelection selection;
     private volatile Polled newest;
 
@@ -51,7 +51,7 @@ final class ListingPoller implements AutoCloseable {
     void select(RowSelection next) {
         if (!selection.equals(next)) {
             selection = next;
-            thread.run(() -> {
+            thread.run("requesting other rows", () -> {
                 // Several keys in a short time need a single request.
                 if (selection.equals(next)) {
                     poll();

@@ -23,7 +23,7 @@ import org.corelink.auth.pam.AccountCheck.PamQuestion;
 import org.corelink.auth.pam.PamFrame.EndRequest;
 import org.corelink.auth.pam.PamSocket.PamPeers;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
-import org.corelink.exec.BlockingThreads;
+import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
 
 /**

@@ -8,9 +8,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,8 +30,8 @@ import org.corelink.files.FolderWatch;
 import org.corelink.node.alert.AlertCopy;
 import org.corelink.node.alert.AlertReading;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatedTask;
 import org.corelink.shared.SleepMeter;
+import org.corelink.shared.TaskThread;
 import org.corelink.tls.SiteCertificate.PemFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -70,8 +67,7 @@ public final class AlertService implements AutoCloseable {
     private final SettingsCopy file;
     private final Deliveries deliveries;
     private final ReportSender reports;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("alerts").factory());
+    private final TaskThread timer = new TaskThread("alerts");
 
     // Only the timer uses these.
     private final AlertDispatcher dispatcher;
@@ -128,10 +124,9 @@ public final class AlertService implements AutoCloseable {
         WebProxy.allowPasswords();
         AlertService service = new AlertService(options, views, runs, usage, publish);
         service.file.watch(folder);
-        // The first look must not take an unread file for a missing file.
-        service.timer.execute(service.file::look);
-        Runnable look = new RepeatedTask("a look for alerts", service::look);
-        var _ = service.timer.scheduleWithFixedDelay(look, 1, LOOK.toSeconds(), TimeUnit.SECONDS);
+        // The first look must not take an unread file for a missing file, so it waits for a read of its own.
+        service.timer.run("reading the file of alerts", service.file::look);
+        service.timer.repeat("a look for alerts", Duration.ofSeconds(1), LOOK, service::look);
         return service;
     }
 
@@ -196,11 +191,7 @@ public final class AlertService implements AutoCloseable {
         deliveries.start(() -> {
             Response response =
                     deliveries.call(delivery.channel(), text.title(), client -> client.send(delivery.target(), text));
-            try {
-                timer.execute(new RepeatedTask("the end of a delivery", () -> finish(delivery, response)));
-            } catch (RejectedExecutionException e) {
-                LOG.log(System.Logger.Level.DEBUG, "the console has ended", e);
-            }
+            timer.run("the end of a delivery", () -> finish(delivery, response));
         });
     }
 
@@ -398,7 +389,7 @@ public final class AlertService implements AutoCloseable {
 
     private void await(Runnable task) {
         try {
-            timer.submit(new RepeatedTask("a change of alerts", task)).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+            timer.after("a change of alerts", Duration.ZERO, task).get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
@@ -409,16 +400,9 @@ public final class AlertService implements AutoCloseable {
     @Override
     public void close() {
         deliveries.close();
-        timer.shutdown();
-        try {
-            if (!timer.awaitTermination(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
-                timer.shutdownNow();
-            } else {
-                publisher.close(now());
-            }
-        } catch (InterruptedException e) {
-            timer.shutdownNow();
-            Thread.currentThread().interrupt();
+        if (timer.finish(PATIENCE)) {
+            publisher.close(now());
         }
+        timer.close();
     }
 }

@@ -9,10 +9,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.corelink.exec.BlockingThreads;
 import org.corelink.feature.alert.AlertStatus.LastResponse;
 import org.corelink.feature.alert.AlertStatus.Refusal;
 import org.corelink.feature.alert.Response.Verdict;
+import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
 import org.corelink.tls.TrustedServers;
 

@@ -23,8 +23,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
-import org.corelink.exec.BlockingThreads;
 import org.corelink.feature.alert.Response.Verdict;
+import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
 
 /**

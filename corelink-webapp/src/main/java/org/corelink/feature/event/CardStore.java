@@ -8,8 +8,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterState.FoundProblem;
@@ -21,10 +19,9 @@ import org.corelink.feature.event.CardRecords.Slot;
 import org.corelink.files.WriteLog;
 import org.corelink.history.EventLog;
 import org.corelink.history.JsonLines;
-import org.corelink.node.LastWrite;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
-import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.TaskThread;
 
 /** Keeps the {@link CardRecords} in a file of the data folder. A thread of its own writes. */
 @Impure
@@ -37,8 +34,7 @@ public final class CardStore implements AutoCloseable {
     private final WriteLog writes;
     private final Supplier<ClusterView> views;
     private final Supplier<EventLog> log;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("cards").factory());
+    private final TaskThread thread = new TaskThread("cards");
 
     private volatile CardRecords records;
 
@@ -108,7 +104,7 @@ public final class CardStore implements AutoCloseable {
         looked = view;
         if (!news.isEmpty()) {
             broken = records.brokenSlots();
-            thread.execute(new RepeatedTask("storing the records of cards", () -> writes.attempt(() -> write(news))));
+            thread.run("storing the records of cards", () -> writes.attempt(() -> write(news)));
         }
     }
 
@@ -132,7 +128,7 @@ public final class CardStore implements AutoCloseable {
     /** Writes what is new, and ends the thread. */
     @Override
     public void close() {
-        if (!LastWrite.await(thread)) {
+        if (!thread.finish(TaskThread.LAST_WRITE)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the disk of {0} is too slow: the newest faults of cards are not stored",

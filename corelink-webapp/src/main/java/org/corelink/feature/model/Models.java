@@ -29,7 +29,7 @@ import org.corelink.node.HostReading;
 import org.corelink.node.usage.ServedModel;
 import org.corelink.search.ModelRoom;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatingThread;
+import org.corelink.shared.TaskThread;
 
 /** Finds the model servers on the GPUs of this node, and shows those of all nodes. */
 @Impure
@@ -39,7 +39,7 @@ public final class Models implements Feature {
     private final Console console;
     private final Supplier<Optional<EnergyPrice>> price;
     private final ModelWatch watch = new ModelWatch(new OwnHost());
-    private final RepeatingThread thread = new RepeatingThread("models");
+    private final TaskThread thread = new TaskThread("models");
 
     /** GPUs that have worked since the last look at the servers. */
     private final Set<Integer> busy = ConcurrentHashMap.newKeySet();

@@ -23,9 +23,9 @@ import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.PamQuestion;
 import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.console.Console;
-import org.corelink.exec.BlockingThreads;
 import org.corelink.feature.Feature;
 import org.corelink.feature.people.Person.AccountState;
+import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
 
 /**

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import org.corelink.exec.BlockingThreads;
 import org.corelink.exec.ProcFiles;
+import org.corelink.files.BlockingThreads;
 
 /**
  * Serves {@code corelink --run} on a port of the loopback interface, which {@code lib/run} can use without Java. The kernel reports the

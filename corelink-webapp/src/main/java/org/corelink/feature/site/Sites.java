@@ -18,18 +18,18 @@ import java.util.stream.Collectors;
 import org.corelink.api.Route;
 import org.corelink.cluster.ClusterView;
 import org.corelink.console.Menu;
-import org.corelink.exec.BlockingThreads;
 import org.corelink.feature.Feature;
 import org.corelink.feature.site.SiteClient.SiteException;
 import org.corelink.feature.site.SiteStatus.Answers;
 import org.corelink.feature.site.SiteStatus.Failure;
+import org.corelink.files.BlockingThreads;
 import org.corelink.files.FolderWatch;
 import org.corelink.files.SettingsFile;
 import org.corelink.files.WatchedFile;
 import org.corelink.files.WatchedFile.Content;
 import org.corelink.files.WatchedFile.WhileInvalid;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.LoggedTask;
 
 /**
  * Requests the summary of each site every 30 s, as long as there is a file of sites: so the API answers at once, and the duration of
@@ -128,7 +128,7 @@ public final class Sites implements Feature {
                 last.put(
                         site,
                         new Request(
-                                nanos, requests.submit(new RepeatedTask("a request to " + site, () -> request(site)))));
+                                nanos, requests.submit(new LoggedTask("a request to " + site, () -> request(site)))));
             }
         }
     }

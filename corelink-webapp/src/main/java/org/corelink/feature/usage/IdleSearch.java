@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.corelink.exec.BlockingThreads;
+import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
 import org.corelink.shared.NewestMap;
 

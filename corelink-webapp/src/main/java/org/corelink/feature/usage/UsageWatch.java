@@ -9,14 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.corelink.files.StateFile;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
-import org.corelink.node.LastWrite;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.system.ProcSystem;
 import org.corelink.node.system.SystemReading;
@@ -24,7 +21,7 @@ import org.corelink.node.usage.HoursReading;
 import org.corelink.node.usage.HoursReading.FormerLabels;
 import org.corelink.node.usage.UserUsage;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.TaskThread;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,16 +34,16 @@ public final class UsageWatch implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(UsageWatch.class.getName());
     private static final int MAX_BYTES = 16 << 20;
-    private static final long MINUTE = 60;
+    private static final Duration MINUTE = Duration.ofMinutes(1);
 
     /** Until then, most hosts have read their GPUs. */
-    private static final long FIRST = 10;
+    private static final Duration FIRST = Duration.ofSeconds(10);
 
     /** After so many looks without a GPU, the host has none. */
     private static final int MOST_WAITS = 3;
 
     /** The file is written at least as often, so that the next start knows since when CoreLink was off. */
-    private static final long REFRESH = 10 * MINUTE;
+    private static final long REFRESH = 10 * MINUTE.toSeconds();
 
     /** Longer than the time from a new state to the next heartbeat. */
     private static final Duration TURN = Duration.ofSeconds(12);
@@ -54,8 +51,7 @@ public final class UsageWatch implements AutoCloseable {
     private final StateFile file;
     private final Supplier<HostTime> clock;
     private final Runnable atEnd;
-    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(
-            Thread.ofPlatform().daemon().name("usage").factory());
+    private final TaskThread timer = new TaskThread("usage");
 
     // Of the thread that counts.
     private final UsageCount count;
@@ -92,11 +88,10 @@ public final class UsageWatch implements AutoCloseable {
     public static UsageWatch start(Path data, Runnable afterwards, Runnable atEnd) {
         ProcSystem system = ProcSystem.ofThisHost();
         UsageWatch watch = new UsageWatch(data, () -> now(system.get()), atEnd);
-        Runnable task = new RepeatedTask("counting the usage of GPUs", () -> {
+        watch.timer.repeatAtRate("counting the usage of GPUs", FIRST, MINUTE, () -> {
             watch.count();
             afterwards.run();
         });
-        var _ = watch.timer.scheduleAtFixedRate(task, FIRST, MINUTE, TimeUnit.SECONDS);
         return watch;
     }
 
@@ -189,9 +184,9 @@ public final class UsageWatch implements AutoCloseable {
     /** Counts the time until now, and ends. */
     @Override
     public void close() {
-        timer.execute(new RepeatedTask("counting the usage of GPUs", this::countLast));
-        timer.execute(new RepeatedTask("storing GPU-hours", atEnd));
-        if (!LastWrite.await(timer)) {
+        timer.run("counting the usage of GPUs", this::countLast);
+        timer.run("storing GPU-hours", atEnd);
+        if (!timer.finish(TaskThread.LAST_WRITE)) {
             LOG.log(System.Logger.Level.WARNING, "the last minute of GPU time is lost, because the disk is slow");
         }
     }

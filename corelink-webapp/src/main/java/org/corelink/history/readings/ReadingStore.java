@@ -7,16 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.zip.Deflater;
 import org.corelink.cluster.ClusterView;
 import org.corelink.history.ReadingRecorder;
 import org.corelink.history.readings.RowFile.Place;
-import org.corelink.node.LastWrite;
 import org.corelink.shared.Impure;
-import org.corelink.shared.RepeatedTask;
+import org.corelink.shared.TaskThread;
 import org.corelink.simulation.SimulatedPast;
 
 /**
@@ -51,8 +48,8 @@ public final class ReadingStore implements AutoCloseable {
     private final InstantSource clock;
     private final Supplier<ClusterView> views;
     private final Upkeep upkeep;
-    private final ExecutorService writer = thread("history-minutes", () -> {});
-    private final ExecutorService tidier = thread("history-upkeep", LowPriority::ofThisThread);
+    private final TaskThread writer = new TaskThread("history-minutes");
+    private final TaskThread tidier = new TaskThread("history-upkeep");
 
     // Of the thread that looks.
     private MinuteMeans means = new MinuteMeans();
@@ -82,14 +79,6 @@ public final class ReadingStore implements AutoCloseable {
         this.views = views;
         upkeep = new Upkeep(files, size.bytes());
         state = size.isNone() ? State.OFF : State.STORED;
-    }
-
-    private static ExecutorService thread(String name, Runnable first) {
-        return Executors.newSingleThreadExecutor(
-                task -> Thread.ofPlatform().daemon().name(name).unstarted(() -> {
-                    first.run();
-                    task.run();
-                }));
     }
 
     public StoredReadings stored() {
@@ -127,7 +116,7 @@ public final class ReadingStore implements AutoCloseable {
         MinuteMeans complete = means;
         long time = minute * SECONDS_PER_MINUTE;
         means = new MinuteMeans();
-        writer.execute(new RepeatedTask("storing readings", () -> write(complete.rows(time))));
+        writer.run("storing readings", () -> write(complete.rows(time)));
     }
 
     void write(RowBuffer rows) {
@@ -145,7 +134,7 @@ public final class ReadingStore implements AutoCloseable {
             change(State.STORED, "");
             if (isNewHour || !isStarted) {
                 isStarted = true;
-                tidier.execute(new RepeatedTask("joining stored readings", this::tidy));
+                tidier.run("joining stored readings", this::tidy);
             }
         } catch (IOException e) {
             change(State.FAILED, e.toString());
@@ -201,6 +190,7 @@ public final class ReadingStore implements AutoCloseable {
     }
 
     private void tidy() {
+        LowPriority.ofThisThread();
         try {
             upkeep.run(clock.instant());
         } catch (ClosedChannelException e) {
@@ -219,10 +209,10 @@ public final class ReadingStore implements AutoCloseable {
     @Override
     public void close() {
         write();
-        boolean isWritten = LastWrite.await(writer);
+        boolean isWritten = writer.finish(TaskThread.LAST_WRITE);
         // What it does not finish, it repeats after the next start.
-        tidier.shutdownNow();
-        if (!LastWrite.await(tidier) || !isWritten) {
+        tidier.close();
+        if (!tidier.finish(TaskThread.LAST_WRITE) || !isWritten) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the disk of {0} is too slow: the last minute may be lost",

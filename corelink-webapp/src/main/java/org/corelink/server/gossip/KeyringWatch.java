@@ -8,8 +8,8 @@ import org.corelink.files.WatchedFile.Content;
 import org.corelink.files.WatchedFile.WhileInvalid;
 import org.corelink.gossip.Keyring;
 import org.corelink.server.ServerConfig;
-import org.corelink.shared.RepeatingThread;
 import org.corelink.shared.StartException;
+import org.corelink.shared.TaskThread;
 
 /** Passes new keys of the cluster to gossip, so that a rotation or an eviction applies without a restart. */
 public final class KeyringWatch implements AutoCloseable {
@@ -19,7 +19,7 @@ public final class KeyringWatch implements AutoCloseable {
     private final ServerConfig config;
     private final Consumer<Keyring> gossip;
     private final WatchedFile<Keyring> file;
-    private final RepeatingThread thread = new RepeatingThread("keyring-watch");
+    private final TaskThread thread = new TaskThread("keyring-watch");
     private volatile Keyring used;
 
     /** A watch that only works when {@link #look} is called. */

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.corelink.shared.RepeatingThread;
+import org.corelink.shared.TaskThread;
 
 /** Resolves the names of the configured peers, at the start and every 30 s, and passes changed addresses to gossip. */
 public final class PeerResolver implements AutoCloseable {
@@ -28,7 +28,7 @@ public final class PeerResolver implements AutoCloseable {
     private final List<String> names;
     private final Lookup lookup;
     private final Consumer<List<Inet4Address>> gossip;
-    private final RepeatingThread thread = new RepeatingThread("peer-resolver");
+    private final TaskThread thread = new TaskThread("peer-resolver");
 
     // Of the one thread.
     private final Map<String, List<Inet4Address>> known = new LinkedHashMap<>();

@@ -1,4 +1,4 @@
-package org.corelink.exec;
+package org.corelink.files;
 
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
