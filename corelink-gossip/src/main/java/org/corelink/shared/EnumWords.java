@@ -8,7 +8,17 @@ public final class EnumWords {
     private EnumWords() {}
 
     public static String of(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return underscored(constant).replace('_', '-');
+    }
+
+    /** For formats that have been released with underscores: {@code "exclusive_process"}. */
+    public static String underscored(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** For sentences: {@code "exclusive process"}. */
+    public static String spaced(Enum<?> constant) {
+        return underscored(constant).replace('_', ' ');
     }
 
     /** The word for a constant; null for none. */

@@ -2,14 +2,15 @@ package org.corelink.gossip.format;
 
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.gossip.Hearing;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
-import org.jspecify.annotations.Nullable;
+import org.corelink.shared.EnumWords;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
@@ -81,17 +82,31 @@ final class Fields {
         return parser.getBooleanValue();
     }
 
-    /** The constant whose {@link #word} the field contains. */
+    /** The constant whose word the field contains. */
     static <E extends Enum<E>> E constant(JsonParser parser, E[] constants) {
         String word = string(parser);
         return Arrays.stream(constants)
-                .filter(constant -> word(constant).equals(word))
+                .filter(constant -> EnumWords.underscored(constant).equals(word))
                 .findFirst()
                 .orElseThrow(() -> new InvalidField("unknown word"));
     }
 
-    static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
+    static String timestamp(JsonParser parser) {
+        String value = string(parser);
+        require(value.length() <= WireFormat.MAX_TIMESTAMP_LENGTH, "timestamp too long");
+        return value;
+    }
+
+    /** The newest sequence of each node, by its name. */
+    static Map<String, Long> sequences(JsonParser parser) {
+        require(parser.currentToken() == JsonToken.START_OBJECT, "digest is not an object");
+        Map<String, Long> sequences = new HashMap<>();
+        while (parser.nextToken() != JsonToken.END_OBJECT) {
+            String node = name(parser.currentName());
+            parser.nextToken();
+            sequences.put(node, integer(parser, 0, WireFormat.MAX_INTEGER));
+        }
+        return sequences;
     }
 
     static double epochSeconds(JsonParser parser) {
@@ -117,38 +132,6 @@ final class Fields {
             return new Hearing(HexFormat.fromHexDigits(matcher.group(1)), Payload.of(bits));
         } catch (IllegalArgumentException e) {
             throw new InvalidField("hears is not Base64");
-        }
-    }
-
-    /** The three fields that identify the sending run; 0.01.x nodes do not send them. */
-    static final class OriginFields {
-        private static final long ABSENT = -1;
-
-        private @Nullable NodeId id;
-        private long incarnation = ABSENT;
-        private long boot = ABSENT;
-
-        /** Reads the value if the field is one of the three; returns whether it is. */
-        boolean read(String field, JsonParser parser) {
-            switch (field) {
-                case WireFormat.ID -> id = nodeId(parser);
-                case WireFormat.INCARNATION -> incarnation = integer(parser, 1, WireFormat.MAX_INTEGER);
-                case WireFormat.BOOT -> boot = integer(parser, 0, WireFormat.MAX_BOOT);
-                default -> {
-                    return false;
-                }
-            }
-            return true;
-        }
-
-        Origin origin() {
-            require(id != null && incarnation != ABSENT && boot != ABSENT, "id, inc or boot is missing");
-            return Origin.of(id, incarnation, boot);
-        }
-
-        /** The origin of a message that 0.01.x nodes send too. */
-        Origin originOr(String legacyName) {
-            return id == null && incarnation == ABSENT && boot == ABSENT ? Origin.legacy(legacyName) : origin();
         }
     }
 }

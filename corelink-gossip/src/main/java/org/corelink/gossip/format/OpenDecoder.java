@@ -66,7 +66,7 @@ public final class OpenDecoder {
 
     private static Decoding decoded(String type, JsonParser parser) {
         try {
-            Message message = message(type, parser);
+            Message message = OpenMessageReader.read(type, parser);
             readToEnd(parser);
             return message == null ? rejected(RejectReason.UNKNOWN_TYPE) : new Decoding.Decoded(message);
         } catch (Fields.InvalidField e) {
@@ -83,15 +83,6 @@ public final class OpenDecoder {
         if (parser.nextToken() != null) {
             throw new StreamReadException(parser, "data after the object");
         }
-    }
-
-    private static @Nullable Message message(String type, JsonParser parser) {
-        return switch (type) {
-            case WireFormat.HEARTBEAT -> StateReader.read(parser);
-            case WireFormat.DIGEST_REQUEST -> DigestReader.readRequest(parser);
-            case WireFormat.DIGEST_RESPONSE -> DigestReader.readResponse(parser);
-            default -> ProbeReader.read(type, parser);
-        };
     }
 
     /** The value of the outermost {@code type}, or null without one; reads all of the text. */

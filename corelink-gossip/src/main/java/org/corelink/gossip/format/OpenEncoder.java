@@ -25,6 +25,7 @@ import org.corelink.gossip.format.Message.Probe;
 import org.corelink.gossip.format.Message.ProbeRequest;
 import org.corelink.gossip.format.Message.Pull;
 import org.corelink.gossip.format.Message.Update;
+import org.corelink.shared.EnumWords;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -130,9 +131,9 @@ public final class OpenEncoder {
         writeHead(WireFormat.ACCUSATION, accusation.origin(), out);
         out.writeStringProperty(WireFormat.SUBJECT, accusation.subject().value());
         out.writeNumberProperty(WireFormat.SUBJECT_INCARNATION, accusation.incarnation());
-        out.writeStringProperty(WireFormat.CHARGE, Fields.word(accusation.state()));
+        out.writeStringProperty(WireFormat.CHARGE, EnumWords.underscored(accusation.state()));
         out.writeStringProperty(
-                WireFormat.EVIDENCE, Fields.word(accusation.evidence().kind()));
+                WireFormat.EVIDENCE, EnumWords.underscored(accusation.evidence().kind()));
         out.writeNumberProperty(WireFormat.SILENT_MILLIS, accusation.evidence().silentMillis());
         out.writeNumberProperty(WireFormat.PROBES, accusation.evidence().probes());
     }
