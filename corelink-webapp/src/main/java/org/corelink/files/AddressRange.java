@@ -3,6 +3,8 @@ package org.corelink.files;
 import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Arrays;
 
 /**
  * All addresses that begin with the same bits, written as {@code 10.1.0.0/16} or {@code fd00::/8}; a single address without a
@@ -43,11 +45,23 @@ public record AddressRange(InetAddress first, int prefixBits) {
         return range;
     }
 
+    /** The range of this length that contains an address, named by its first address. */
+    public static AddressRange around(InetAddress address, int prefixBits) {
+        return new AddressRange(plain(new AddressRange(address, prefixBits).shared(address)), prefixBits);
+    }
+
+    /** The address with these 4 or 16 bytes, without a name and a zone. */
+    public static InetAddress plain(byte[] bytes) {
+        try {
+            return InetAddress.getByAddress(bytes);
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException("an address has 4 or 16 bytes, not " + bytes.length, e);
+        }
+    }
+
     /** Whether the address has no bits besides those that all addresses of the range share. */
     private boolean isFirst() {
-        byte[] address = first.getAddress();
-        return new BigInteger(1, address).getLowestSetBit() >= address.length * Byte.SIZE - prefixBits
-                || new BigInteger(1, address).signum() == 0;
+        return Arrays.equals(shared(first), first.getAddress());
     }
 
     /**
@@ -111,18 +125,26 @@ public record AddressRange(InetAddress first, int prefixBits) {
 
     /** Whether an address is in it. IPv4 addresses are in no range of IPv6. */
     public boolean contains(InetAddress address) {
-        byte[] own = first.getAddress();
-        byte[] other = address.getAddress();
-        if (own.length != other.length) {
-            return false;
+        return address.getAddress().length == first.getAddress().length
+                && Arrays.equals(shared(address), shared(first));
+    }
+
+    /** As many bytes as an address has, with a 1 for each shared bit. */
+    public byte[] mask() {
+        byte[] mask = new byte[first.getAddress().length];
+        for (int i = 0; i < prefixBits; i++) {
+            mask[i / Byte.SIZE] |= (byte) (0x80 >> (i % Byte.SIZE));
         }
-        for (int i = 0; i < own.length; i++) {
-            int shared = Math.clamp(prefixBits - (long) i * Byte.SIZE, 0, Byte.SIZE);
-            int mask = 0xFF << (Byte.SIZE - shared) & 0xFF;
-            if (((own[i] ^ other[i]) & mask) != 0) {
-                return false;
-            }
+        return mask;
+    }
+
+    /** The address with a 0 for each bit after the prefix. */
+    private byte[] shared(InetAddress address) {
+        byte[] bytes = address.getAddress();
+        byte[] mask = mask();
+        for (int i = 0; i < bytes.length; i++) {
+            bytes[i] &= mask[i];
         }
-        return true;
+        return bytes;
     }
 }

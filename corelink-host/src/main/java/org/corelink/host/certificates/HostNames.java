@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.corelink.files.AddressRange;
 import org.corelink.shared.Sha256;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +51,7 @@ public record HostNames(
     public record Attachment(InetAddress address, int prefixLength) {
         /** Removes the name and the zone of the address, which are only valid on this host. */
         public Attachment {
-            address = Network.address(address.getAddress());
+            address = AddressRange.plain(address.getAddress());
         }
     }
 
@@ -93,9 +94,9 @@ public record HostNames(
         return List.copyOf(addresses);
     }
 
-    List<Network> networks() {
+    List<AddressRange> networks() {
         return reachable().stream()
-                .map(attachment -> new Network(attachment.address(), attachment.prefixLength()))
+                .map(attachment -> AddressRange.around(attachment.address(), attachment.prefixLength()))
                 .distinct()
                 .toList();
     }

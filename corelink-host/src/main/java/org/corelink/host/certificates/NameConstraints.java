@@ -1,5 +1,6 @@
 package org.corelink.host.certificates;
 
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -12,6 +13,8 @@ import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralSubtree;
+import org.bouncycastle.util.Arrays;
+import org.corelink.files.AddressRange;
 
 /**
  * The names and addresses that a CA can certify (RFC 5280, 4.2.1.10). Browsers with this CA reject its certificates for
@@ -20,28 +23,28 @@ import org.bouncycastle.asn1.x509.GeneralSubtree;
  * @param dnsNames permitted names in lower case; each includes its subdomains
  * @param networks permitted addresses
  */
-public record NameConstraints(List<String> dnsNames, List<Network> networks) {
+public record NameConstraints(List<String> dnsNames, List<AddressRange> networks) {
     /** Names without public name servers: RFC 6762, RFC 8375, and ICANN's reservation of {@code internal}. */
     private static final List<String> PRIVATE_NAMES = List.of("localhost", "local", "internal", "lan", "home.arpa");
 
     /** Private, shared, link-local and loopback ranges: RFC 1918, 6598, 3927, 1122, 4193, 4291. */
-    private static final List<Network> PRIVATE_NETWORKS = List.of(
-            Network.parse("10.0.0.0/8"),
-            Network.parse("172.16.0.0/12"),
-            Network.parse("192.168.0.0/16"),
-            Network.parse("100.64.0.0/10"),
-            Network.parse("169.254.0.0/16"),
-            Network.parse("127.0.0.0/8"),
-            Network.parse("fc00::/7"),
-            Network.parse("fe80::/10"),
-            Network.parse("::1/128"));
+    private static final List<AddressRange> PRIVATE_NETWORKS = List.of(
+            AddressRange.read("10.0.0.0/8"),
+            AddressRange.read("172.16.0.0/12"),
+            AddressRange.read("192.168.0.0/16"),
+            AddressRange.read("100.64.0.0/10"),
+            AddressRange.read("169.254.0.0/16"),
+            AddressRange.read("127.0.0.0/8"),
+            AddressRange.read("fc00::/7"),
+            AddressRange.read("fe80::/10"),
+            AddressRange.read("::1/128"));
 
     /**
      * Of a CA that CoreLink 0.01.x created: it can certify all names. It remains in use, because browsers trust it, and
      * its certificate cannot be changed. Each name is a subdomain of the empty name.
      */
     static final NameConstraints NONE =
-            new NameConstraints(List.of(""), List.of(Network.parse("0.0.0.0/0"), Network.parse("::/0")));
+            new NameConstraints(List.of(""), List.of(AddressRange.read("0.0.0.0/0"), AddressRange.read("::/0")));
 
     public NameConstraints {
         dnsNames = List.copyOf(dnsNames);
@@ -61,9 +64,9 @@ public record NameConstraints(List<String> dnsNames, List<Network> networks) {
         Stream.concat(host.ownDnsNames().stream(), host.otherNodes().stream())
                 .filter(name -> !narrow.permits(name))
                 .forEach(names::add);
-        List<Network> networks = new ArrayList<>(PRIVATE_NETWORKS);
+        List<AddressRange> networks = new ArrayList<>(PRIVATE_NETWORKS);
         host.networks().stream()
-                .filter(network -> !narrow.permits(network.base()))
+                .filter(network -> !narrow.permits(network.first()))
                 .forEach(networks::add);
         return new NameConstraints(List.copyOf(names), networks);
     }
@@ -80,15 +83,14 @@ public record NameConstraints(List<String> dnsNames, List<Network> networks) {
         }
         byte[] content = ASN1OctetString.getInstance(extension).getOctets();
         List<String> dnsNames = new ArrayList<>();
-        List<Network> networks = new ArrayList<>();
+        List<AddressRange> networks = new ArrayList<>();
         for (GeneralSubtree subtree :
                 org.bouncycastle.asn1.x509.NameConstraints.getInstance(content).getPermittedSubtrees()) {
             GeneralName name = subtree.getBase();
             if (name.getTagNo() == GeneralName.dNSName) {
                 dnsNames.add(name.getName().toString());
             } else if (name.getTagNo() == GeneralName.iPAddress) {
-                networks.add(Network.ofConstraint(
-                        ASN1OctetString.getInstance(name.getName()).getOctets()));
+                networks.add(range(ASN1OctetString.getInstance(name.getName()).getOctets()));
             }
         }
         return new NameConstraints(dnsNames, networks);
@@ -98,10 +100,25 @@ public record NameConstraints(List<String> dnsNames, List<Network> networks) {
     org.bouncycastle.asn1.x509.NameConstraints toExtension() {
         GeneralSubtree[] permitted = Stream.concat(
                         dnsNames.stream().map(name -> new GeneralName(GeneralName.dNSName, name)),
-                        networks.stream().map(Network::toConstraint).map(NameConstraints::address))
+                        networks.stream().map(NameConstraints::bytes).map(NameConstraints::address))
                 .map(GeneralSubtree::new)
                 .toArray(GeneralSubtree[]::new);
         return new org.bouncycastle.asn1.x509.NameConstraints(permitted, null);
+    }
+
+    /** First address and mask: 8 or 32 bytes. */
+    static byte[] bytes(AddressRange range) {
+        return Arrays.concatenate(range.first().getAddress(), range.mask());
+    }
+
+    /** Reads the result of {@link #bytes}. */
+    static AddressRange range(byte[] both) {
+        if (both.length != 8 && both.length != 32) {
+            throw new IllegalArgumentException("a range of addresses has 8 or 32 bytes, not " + both.length);
+        }
+        int length = both.length / 2;
+        return AddressRange.around(
+                AddressRange.plain(Arrays.copyOf(both, length)), new BigInteger(1, both, length, length).bitCount());
     }
 
     /** An address, or a range of addresses, in ASN.1. */

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.corelink.exec.ProgramResult;
-import org.corelink.host.certificates.Network;
+import org.corelink.files.AddressRange;
 import org.corelink.node.clock.ClockReading;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +104,7 @@ public record HostFacts(
             boolean nodeHeard,
             ProgramResult ufw,
             ProgramResult nft,
-            Map<String, List<Network>> lans,
+            Map<String, List<AddressRange>> lans,
             boolean isIpv6Only) {
         public NetworkFacts {
             lans = Map.copyOf(lans);

@@ -18,10 +18,10 @@ import java.util.TreeMap;
 import org.corelink.exec.Command;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
+import org.corelink.files.AddressRange;
 import org.corelink.gossip.net.NetworkInterfaces;
 import org.corelink.gpu.host.GpuVendor;
 import org.corelink.host.certificates.HostNames.Attachment;
-import org.corelink.host.certificates.Network;
 import org.corelink.host.machine.HostFacts.DockerFacts;
 import org.corelink.host.machine.HostFacts.DockerFacts.SocketAccess;
 import org.corelink.host.machine.HostFacts.GpuFacts;
@@ -146,13 +146,13 @@ public final class HostSurvey {
         }
     }
 
-    private static Map<String, List<Network>> lans() {
-        Map<String, List<Network>> lans = new TreeMap<>();
+    private static Map<String, List<AddressRange>> lans() {
+        Map<String, List<AddressRange>> lans = new TreeMap<>();
         try {
             for (NetworkInterface nic : NetworkInterface.networkInterfaces().toList()) {
-                List<Network> networks = nic.getInterfaceAddresses().stream()
+                List<AddressRange> networks = nic.getInterfaceAddresses().stream()
                         .filter(HostSurvey::isPrivate)
-                        .map(bound -> new Network(bound.getAddress(), bound.getNetworkPrefixLength()))
+                        .map(bound -> AddressRange.around(bound.getAddress(), bound.getNetworkPrefixLength()))
                         .toList();
                 boolean usable = nic.isUp() && nic.supportsMulticast() && !nic.isLoopback() && !nic.isPointToPoint();
                 if (usable && !networks.isEmpty() && !NetworkInterfaces.isVirtual(nic.getName())) {

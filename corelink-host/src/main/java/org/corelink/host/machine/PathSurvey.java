@@ -11,8 +11,8 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.corelink.files.AddressRange;
 import org.corelink.host.certificates.HostNames.Attachment;
-import org.corelink.host.certificates.Network;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.shared.Impure;
 
@@ -40,7 +40,9 @@ public final class PathSurvey {
                 .orElseThrow(() -> new OnlyIpv6Exception(host, all[0]));
         return new NodePath(
                 address,
-                attached.stream().anyMatch(own -> new Network(own.address(), own.prefixLength()).contains(address)),
+                attached.stream()
+                        .anyMatch(own -> AddressRange.around(own.address(), own.prefixLength())
+                                .contains(address)),
                 ConsolePort.ask(address, requirements.port()),
                 isClosed(address, requirements.gossipPort() + 1));
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.corelink.exec.Command;
 import org.corelink.exec.ProgramResult;
-import org.corelink.host.certificates.Network;
+import org.corelink.files.AddressRange;
 import org.corelink.host.machine.HostFacts.DockerFacts;
 import org.corelink.host.machine.HostFacts.GpuFacts;
 import org.corelink.host.machine.HostFacts.InvokingUser;
@@ -40,7 +40,7 @@ public final class FixedFacts {
             false,
             missing("ufw"),
             missing("nft"),
-            Map.of("eth0", List.of(Network.parse("192.168.1.0/24"))),
+            Map.of("eth0", List.of(AddressRange.read("192.168.1.0/24"))),
             false);
 
     /** Ubuntu 22.04 with two GPUs, Docker and a LAN. */

@@ -1,4 +1,4 @@
-package org.corelink.host.certificates;
+package org.corelink.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class NetworkTest {
+class AddressRangeTest {
     @ParameterizedTest
     @CsvSource({
         "10.0.0.0/8,      10.255.255.255, true",
@@ -24,23 +24,18 @@ class NetworkTest {
         "::1/128,         ::1,            true"
     })
     void addressesAreInsideOrOutside(String network, String address, boolean inside) {
-        assertThat(Network.parse(network).contains(InetAddress.ofLiteral(address)))
+        assertThat(AddressRange.read(network).contains(InetAddress.ofLiteral(address)))
                 .isEqualTo(inside);
     }
 
     @Test
     void bitsBehindThePrefixDoNotCount() {
-        assertThat(Network.parse("192.0.2.77/24")).isEqualTo(Network.parse("192.0.2.0/24"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"10.0.0.0/8", "172.16.0.0/12", "::1/128", "fe80::/10", "0.0.0.0/0"})
-    void constraintFormIsReadBack(String network) {
-        assertThat(Network.ofConstraint(Network.parse(network).toConstraint())).isEqualTo(Network.parse(network));
+        assertThat(AddressRange.around(InetAddress.ofLiteral("192.0.2.77"), 24))
+                .isEqualTo(AddressRange.read("192.0.2.0/24"));
     }
 
     @Test
     void tooLongPrefixIsRefused() {
-        assertThatThrownBy(() -> Network.parse("10.0.0.0/33")).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> AddressRange.read("10.0.0.0/33")).isInstanceOf(IllegalArgumentException.class);
     }
 }
