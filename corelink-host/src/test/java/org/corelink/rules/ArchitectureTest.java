@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.Predefined;
 import com.tngtech.archunit.lang.EvaluationResult;
 import java.util.List;
+import org.corelink.node.Section;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Holds all classes of the three modules to the rules of contributing.md, and each rule to a planted breach. */
 class ArchitectureTest {
@@ -43,6 +46,19 @@ class ArchitectureTest {
         assertThat(result.getFailureReport().getDetails())
                 .isNotEmpty()
                 .allSatisfy(detail -> assertThat(detail).contains(breach.getFullName()));
+    }
+
+    /** Nodes would read the data of one feature as that of another. */
+    @Test
+    void sectionsHaveDifferentNumbers() {
+        assertThat(OURS.stream()
+                        .flatMap(ours -> ours.getFields().stream())
+                        .filter(field -> field.getRawType().isEquivalentTo(Section.class))
+                        .filter(field -> field.getModifiers().contains(JavaModifier.STATIC))
+                        .map(field -> ReflectionSupport.tryToReadFieldValue(field.reflect(), null))
+                        .map(value -> ((Section<?>) value.toOptional().orElseThrow()).number()))
+                .contains(1, 2)
+                .doesNotHaveDuplicates();
     }
 
     @Test
