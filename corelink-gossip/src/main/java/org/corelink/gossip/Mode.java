@@ -2,8 +2,8 @@ package org.corelink.gossip;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import org.corelink.shared.EnumWords;
 
 /** Which formats a node speaks. */
 public enum Mode {
@@ -21,7 +21,7 @@ public enum Mode {
 
     /** How people call it: {@code "open"}. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return EnumWords.of(this);
     }
 
     /** The formats, the more trusted first. */

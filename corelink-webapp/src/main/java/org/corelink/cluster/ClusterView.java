@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
@@ -19,6 +18,7 @@ import org.corelink.gossip.Condition;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.Gpu;
 import org.corelink.problem.Problem;
+import org.corelink.shared.EnumWords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,15 +98,11 @@ public record ClusterView(long revision, List<NodeView> nodes, Set<Condition> co
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The conditions and cluster-wide problems that limit what this console knows, by their words, sorted. */
+    /** The conditions and cluster-wide problems that make this view incomplete, as sorted words. */
     public List<String> limits() {
         Stream<String> oneWay =
                 HeartbeatMatrix.of(nodes).oneWayLinks().findAny().isPresent() ? Stream.of(ONE_WAY) : Stream.empty();
-        return Stream.concat(
-                        conditions.stream()
-                                .sorted()
-                                .map(condition -> condition.name().toLowerCase(Locale.ROOT)),
-                        oneWay)
+        return Stream.concat(conditions.stream().sorted().map(EnumWords::underscored), oneWay)
                 .toList();
     }
 

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.RejectReason;
 import org.corelink.history.EventLog.EventDetails;
+import org.corelink.shared.EnumWords;
 
 /**
  * Finds out from the counters of gossip when rejected datagrams are worth an entry: at once when the first one of a
@@ -90,7 +90,7 @@ record RejectionEvents(Map<RejectReason, Entry> entries) {
             case FORGED -> "forged, or sealed with a different key";
             case NOT_SPOKEN -> "from a different sealed cluster, or in a disabled format";
             case UNKNOWN_EPOCH -> "sealed with a key that this node does not have";
-            default -> reason.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            default -> EnumWords.spaced(reason);
         };
     }
 }

@@ -6,7 +6,6 @@ import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +20,7 @@ import org.corelink.gossip.Condition;
 import org.corelink.live.LivePush;
 import org.corelink.search.RowSelection;
 import org.corelink.search.SearchContext;
+import org.corelink.shared.EnumWords;
 import org.corelink.web.TableAddress.View;
 import org.jspecify.annotations.Nullable;
 
@@ -116,9 +116,7 @@ public class ClusterPage {
     public List<Limit> getLimits() {
         List<String> held = view.limits();
         return Stream.concat(
-                        Arrays.stream(Condition.values())
-                                .map(condition -> condition.name().toLowerCase(Locale.ROOT)),
-                        Stream.of(ClusterView.ONE_WAY))
+                        Arrays.stream(Condition.values()).map(EnumWords::underscored), Stream.of(ClusterView.ONE_WAY))
                 .map(key -> new Limit(key, held.contains(key)))
                 .toList();
     }

@@ -2,7 +2,6 @@ package org.corelink.web;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
@@ -12,6 +11,7 @@ import org.corelink.gpu.GpuInventory.GpuIdentity;
 import org.corelink.gpu.GpuInventory.MigPartition;
 import org.corelink.gpu.GpuInventory.NvLink;
 import org.corelink.gpu.GpuInventory.PowerLimits;
+import org.corelink.shared.EnumWords;
 import org.jspecify.annotations.Nullable;
 
 /** What a GPU is, as labelled values. */
@@ -51,7 +51,7 @@ final class GpuInventoryFacts {
     }
 
     private static @Nullable String inWords(@Nullable ComputeMode mode) {
-        return mode == null ? null : mode.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return mode == null ? null : EnumWords.spaced(mode);
     }
 
     private static Cell nvLinks(@Nullable List<NvLink> links) {

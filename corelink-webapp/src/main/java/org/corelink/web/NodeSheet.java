@@ -32,6 +32,7 @@ import org.corelink.node.machine.PreviousBoot.End;
 import org.corelink.node.system.SystemReading;
 import org.corelink.node.system.SystemReading.MemorySize;
 import org.corelink.problem.Problem;
+import org.corelink.shared.EnumWords;
 import org.corelink.web.Fact.FactGroup;
 import org.jspecify.annotations.Nullable;
 
@@ -249,7 +250,7 @@ public record NodeSheet(List<FactGroup> groups, List<GpuSheet> gpus) {
         }
         ReadingAges ages = host.ages().later(silentMillis);
         for (NodeSource source : NodeSource.values()) {
-            facts.add(Fact.of("age." + source.name().toLowerCase(Locale.ROOT), age(ages, source)));
+            facts.add(Fact.of("age." + EnumWords.underscored(source), age(ages, source)));
         }
         return facts;
     }

@@ -3,7 +3,6 @@ package org.corelink.web;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -14,6 +13,7 @@ import org.corelink.exec.ContainerUser.Evidence;
 import org.corelink.exec.RunningProcess;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.node.NodeState;
+import org.corelink.shared.EnumWords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,9 +83,7 @@ public record ProcessLine(
     }
 
     private static String inWords(GpuProcess.Type type) {
-        return type == GpuProcess.Type.MPS
-                ? "MPS"
-                : type.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return type == GpuProcess.Type.MPS ? "MPS" : EnumWords.spaced(type);
     }
 
     /** Who runs what: {@code "anna: train.py, vllm; ben: java"}. */

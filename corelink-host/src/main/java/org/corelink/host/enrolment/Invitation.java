@@ -14,6 +14,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.corelink.files.TypedText;
 import org.corelink.host.certificates.RequestRules.RejectedException;
+import org.corelink.shared.EnumWords;
 import org.corelink.shared.Sha256;
 
 /**
@@ -142,8 +143,7 @@ public final class Invitation {
             try {
                 Mac mac = Mac.getInstance(HMAC);
                 mac.init(new SecretKeySpec(secret, HMAC));
-                mac.update(("corelink-join/1 " + purpose.name().toLowerCase(Locale.ROOT) + "\n")
-                        .getBytes(StandardCharsets.US_ASCII));
+                mac.update(("corelink-join/1 " + EnumWords.of(purpose) + "\n").getBytes(StandardCharsets.US_ASCII));
                 // Hashes have a fixed length, so that bytes cannot move from one value to the next.
                 mac.update(Sha256.of(binding));
                 mac.update(Sha256.of(content));

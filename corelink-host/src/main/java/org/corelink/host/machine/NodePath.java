@@ -3,11 +3,11 @@ package org.corelink.host.machine;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import org.corelink.gossip.MulticastCheck;
 import org.corelink.gossip.MulticastCheck.Sender;
 import org.corelink.host.machine.Prerequisites.Requirements;
+import org.corelink.shared.EnumWords;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodePath(InetAddress address, boolean isLocal, PortAnswer console, boolean isGossipClosed) {
     /**
-     * What the path and the heartbeats of the other node mean.
+     * Turns the route to a node and its heartbeats into findings.
      *
      * @param heard the multicasts that arrive here
      */
@@ -84,9 +84,7 @@ public record NodePath(InetAddress address, boolean isLocal, PortAnswer console,
             return Finding.ok(
                     subject,
                     "Heartbeats arrive in the "
-                            + sender.format()
-                                    .map(format -> format.name().toLowerCase(Locale.ROOT))
-                                    .orElse("unknown")
+                            + sender.format().map(EnumWords::of).orElse("unknown")
                             + " format.");
         }
         return Finding.warn(

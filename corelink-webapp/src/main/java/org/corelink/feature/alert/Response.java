@@ -2,7 +2,7 @@ package org.corelink.feature.alert;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
+import org.corelink.shared.EnumWords;
 import org.corelink.shared.PrintableText;
 
 /**
@@ -39,7 +39,7 @@ record Response(Verdict verdict, String text, Duration delay, List<String> missi
 
         /** For the log: {@code "refused"}. */
         String inWords() {
-            return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            return EnumWords.spaced(this);
         }
 
         /** Time until the next attempt, after so many of them. */

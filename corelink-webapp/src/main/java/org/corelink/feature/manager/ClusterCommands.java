@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.corelink.admin.AdminCommand;
@@ -193,17 +192,12 @@ final class ClusterCommands {
         lines.add("Refuted: [" + counters.refuted() + "]");
         lines.add("Faults: [" + counters.faults() + "]");
         Arrays.stream(MessageType.values())
-                .forEach(type -> lines.add("Accepted " + word(type) + ": ["
+                .forEach(type -> lines.add("Accepted " + EnumWords.underscored(type) + ": ["
                         + counters.accepted().getOrDefault(type, 0L) + "], sent ["
                         + counters.sent().getOrDefault(type, 0L) + "]"));
         Arrays.stream(RejectReason.values())
-                .forEach(reason -> lines.add(
-                        "Rejected " + word(reason) + ": [" + counters.rejected().getOrDefault(reason, 0L) + "]"));
-    }
-
-    /** Scripts know these words with an underscore. */
-    private static String word(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
+                .forEach(reason -> lines.add("Rejected " + EnumWords.underscored(reason) + ": ["
+                        + counters.rejected().getOrDefault(reason, 0L) + "]"));
     }
 
     private CommandResult resample() {

@@ -3,8 +3,8 @@ package org.corelink.node.link;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import org.corelink.shared.EnumWords;
 
 /**
  * One network link of a node.
@@ -65,7 +65,7 @@ public record NetworkLink(String name, int mbit, int maxMbit, Duplex duplex) {
 
         /** In words: {@code "full duplex"}; empty if unknown. */
         public String inWords() {
-            return this == UNKNOWN ? "" : name().toLowerCase(Locale.ROOT) + " duplex";
+            return this == UNKNOWN ? "" : EnumWords.of(this) + " duplex";
         }
     }
 }

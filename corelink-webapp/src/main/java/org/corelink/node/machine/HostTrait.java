@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.exec.ProcFiles;
+import org.corelink.shared.EnumWords;
 
 /**
  * What a host has that the next step after a problem depends on. Nodes publish the names, so they never change. A later release can add
@@ -99,9 +100,7 @@ public enum HostTrait {
 
     /** The names as one text. */
     public static String inWords(Set<HostTrait> traits) {
-        return traits.stream()
-                .map(trait -> trait.name().toLowerCase(Locale.ROOT))
-                .collect(Collectors.joining(" "));
+        return traits.stream().map(EnumWords::underscored).collect(Collectors.joining(" "));
     }
 
     /** Reads {@link #inWords} without the names that only later releases know. */
