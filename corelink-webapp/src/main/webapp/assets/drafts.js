@@ -17,7 +17,7 @@ function keep(typed, path = location.pathname) {
   if (drafts.length > 0) sessionStorage.setItem(keyOf(path), JSON.stringify(drafts));
 }
 
-/** Keeps what somebody has typed, and no response has accepted yet. */
+/** Keeps typed text until a response has accepted it. */
 export const keepDrafts = () => keep(fields().filter((field) => !isUsual(field)));
 
 // A form that leads to another page carries what was typed before.

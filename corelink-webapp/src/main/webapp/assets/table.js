@@ -48,7 +48,7 @@ const marked = new Set();
 function put(next, question) {
   for (const script of next.querySelectorAll('script')) script.remove();
   dress(next.getElementById('part'));
-  // Newer rows say nothing about the box, whose text may not be asked for yet.
+  // New rows do not change the search box: it may have text that was not sent yet.
   const ids = question.fields.has(box) ? [box.id, ...CHANGED] : CHANGED;
   steadily(() => {
     for (const id of ids) {
@@ -175,7 +175,7 @@ export async function refresh() {
   if (!again) await show(part().dataset.address, 'refresh', ask());
 }
 
-/** What was asked for last, with other parameters, and on its first page. */
+/** The first page of the last request, with these parameters changed. */
 function changed(parameters) {
   const search = new URLSearchParams(wanted?.address ?? location.search);
   search.delete('page');

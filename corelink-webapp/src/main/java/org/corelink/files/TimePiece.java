@@ -149,7 +149,7 @@ enum TimePiece {
     }
 
     /**
-     * A piece of a text, and what the text has said up to it.
+     * A piece of a text, and the parts of a time that were read so far.
      *
      * @param end index of the next piece
      */

@@ -202,7 +202,7 @@ public record GpuInventory(
                 @Nullable Integer memoryTotalMiB,
                 @Nullable String uuid,
                 @Nullable Integer processes) {
-            /** A part as other nodes know it. */
+            /** A part of a GPU, as the payload describes it. */
             public Instance(
                     int index,
                     int gpuInstance,

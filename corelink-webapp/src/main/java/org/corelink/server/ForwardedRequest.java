@@ -75,7 +75,7 @@ record ForwardedRequest(InetAddress client, Optional<String> scheme, Optional<St
                         .map(ForwardedRequest::port));
     }
 
-    /** What the same proxy has added to another list. One that replaces the header leaves a shorter list. */
+    /** The entry of the same proxy in a second header. One that replaces the header leaves a shorter list. */
     private static Optional<String> at(List<String> values, int hops) {
         return values.isEmpty() ? Optional.empty() : Optional.of(values.get(Math.max(0, values.size() - 1 - hops)));
     }

@@ -13,7 +13,7 @@ import org.corelink.exec.ProgramRunner;
 
 /**
  * Names for files and folders that get their final name when they are complete. The name has the process id of its command, so that
- * the next command in the same folder deletes what a killed one has left.
+ * the next command in the same folder deletes the files of a killed command.
  */
 final class Unfinished {
     private static final Pattern NAME = Pattern.compile("\\.corelink-(\\d{1,10})\\.unfinished");

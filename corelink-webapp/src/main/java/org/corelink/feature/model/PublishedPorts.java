@@ -59,7 +59,7 @@ record PublishedPorts(ProgramRunner runner) {
                     ? Optional.of(address(value(arguments, "-host-ip"), value(arguments, "-host-port")))
                     : Optional.empty();
         } catch (IllegalArgumentException e) {
-            // The proxy of another Docker version can have other options.
+            // The options of the proxy differ between versions of Docker.
             return Optional.empty();
         }
     }

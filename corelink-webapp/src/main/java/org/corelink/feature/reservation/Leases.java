@@ -151,7 +151,7 @@ final class Leases {
         }
     }
 
-    /** Whether a GPU was returned after that reading, so that nobody knows yet whether it is free. */
+    /** Whether a GPU was returned after that reading, so that its state is still unknown. */
     boolean isOlderThanAnEnd(Duration read) {
         return returned.values().stream().anyMatch(end -> end.compareTo(read) >= 0);
     }

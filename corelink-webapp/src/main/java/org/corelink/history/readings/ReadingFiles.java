@@ -34,7 +34,7 @@ record ReadingFiles(Path folder, ReadWriteLock lock, FileCalls calls) {
         this(folder, new ReentrantReadWriteLock(), new FileCalls(folder));
     }
 
-    /** Holds the lock of readers, unless the disk does not answer: a writer can hold the other one for hours then. */
+    /** Holds the lock of readers, unless the disk does not answer: a writer can then hold its lock for hours. */
     void lockToRead() {
         try {
             calls.requireAnswer();

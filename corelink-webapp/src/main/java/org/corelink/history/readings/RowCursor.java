@@ -3,7 +3,7 @@ package org.corelink.history.readings;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** Reads rows of CSV one after the other. Headings and other lines without a time are skipped. */
+/** Reads rows of CSV in sequence. Headings and other lines without a time are skipped. */
 final class RowCursor {
     private static final int RADIX = 10;
 

@@ -58,7 +58,7 @@ public final class KernelLog implements AutoCloseable {
     private final Consumer<String> onError;
     private final long startMicros;
 
-    /** What was said last about each process. Guarded by itself. */
+    /** The last message of the kernel about each process. Guarded by itself. */
     private final Map<Long, Message> processes = new NewestMap<>(MOST_PROCESSES);
 
     private record Message(String text, long nanos) {}

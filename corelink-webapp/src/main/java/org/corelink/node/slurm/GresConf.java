@@ -74,7 +74,7 @@ record GresConf(String autoDetect, List<Device> devices, List<String> types) {
     /** A part of a list of names: a comma, numbers in brackets, or text. */
     private static final Pattern LIST_PART = Pattern.compile("(,)|\\[([^\\]]*+)]?|[^\\[,]++");
 
-    /** Slurm expands no more either. What has more is one name. */
+    /** Slurm expands no more either. A longer expansion counts as a single name. */
     private static final int MOST_NAMES = 1 << 15;
 
     private static final int LONGEST_NAME = 1_000;

@@ -195,7 +195,7 @@ final class ProcessFields {
         return joined(sent, before.own(PROCESSES, index));
     }
 
-    /** A newer draft with all that an older one knows besides. Its processes have their owners. */
+    /** The newer draft; the older draft fills its missing values. Its processes have their owners. */
     static StateDraft joined(StateDraft newer, @Nullable StateDraft older) {
         StateDraft all = older == null ? newer.copy() : newer.with(older);
         List<@Nullable List<GpuProcess>> processes = new ArrayList<>();

@@ -83,7 +83,7 @@ public final class StateEncoder {
         return missing(published, cut, kind, StateWriter.fitting(cut, kind, kind.maxBytes()));
     }
 
-    /** The fields that are not among the fitting ones, and those whose texts were cut. */
+    /** The fields that do not fit, and those with a shortened text. */
     private static List<WireField<?>> missing(
             PublishedState published, PublishedState cut, PayloadKind kind, List<WireField<?>> fitting) {
         List<WireField<?>> missing = new ArrayList<>(kind.whereItFits());
