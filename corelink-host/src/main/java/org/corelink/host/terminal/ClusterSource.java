@@ -42,7 +42,7 @@ public record ClusterSource(ConsoleClient client, String authorization) {
         return object("/api/v1/nodes/" + self(), Map.of());
     }
 
-    JsonObject object(String path, Map<String, String> query) throws ConsoleException, InterruptedException {
+    public JsonObject object(String path, Map<String, String> query) throws ConsoleException, InterruptedException {
         try {
             return JsonObject.read(content(path, query));
         } catch (IllegalArgumentException e) {
@@ -51,7 +51,7 @@ public record ClusterSource(ConsoleClient client, String authorization) {
     }
 
     /** The response of the console as it is. */
-    byte[] content(String path, Map<String, String> query) throws ConsoleException, InterruptedException {
+    public byte[] content(String path, Map<String, String> query) throws ConsoleException, InterruptedException {
         Response response = response(path, query);
         return switch (response.status()) {
             case OK -> response.body();
