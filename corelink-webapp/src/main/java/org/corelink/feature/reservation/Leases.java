@@ -96,6 +96,11 @@ final class Leases {
         line.remove(request);
     }
 
+    /** Whether no program has GPUs, waits for GPUs, or has just returned GPUs. */
+    boolean isEmpty() {
+        return held.isEmpty() && line.isEmpty() && returned.isEmpty();
+    }
+
     /** Requests that wait, the next one first. */
     List<GpuRequest> line() {
         return List.copyOf(line);

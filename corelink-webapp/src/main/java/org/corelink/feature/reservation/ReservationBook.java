@@ -219,6 +219,9 @@ public final class ReservationBook {
      * Returns whether anything is different now.
      */
     public synchronized boolean look() {
+        if (isEmpty() && !isChangedBetween) {
+            return false;
+        }
         Moment moment = clock.get();
         Instant now = moment.time();
         List<Reservation> reserved = lookAtStored(now);
@@ -239,6 +242,13 @@ public final class ReservationBook {
         isChangedBetween = false;
         current = next;
         return isChanged;
+    }
+
+    private boolean isEmpty() {
+        return current.isEmpty()
+                && stored.all().isEmpty()
+                && leases.isEmpty()
+                && jobs.get().isEmpty();
     }
 
     /** Gives the GPUs of a program that has ended to the next one; the next look reports the change. */

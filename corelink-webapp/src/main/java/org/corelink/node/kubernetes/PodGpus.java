@@ -70,7 +70,7 @@ public final class PodGpus implements Supplier<List<Reservation>> {
 
     private List<Reservation> reservations(Map<String, Set<String>> assigned) throws IOException {
         List<Gpu> all = gpus.get();
-        Set<String> running = running();
+        Set<String> running = assigned.isEmpty() ? Set.of() : running();
         List<Reservation> found = new ArrayList<>();
         Set<Integer> unclear = new TreeSet<>(hasClaims() ? indexes(all, _ -> true) : List.of());
         assigned.forEach((pod, devices) -> {

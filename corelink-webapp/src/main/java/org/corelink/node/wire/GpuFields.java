@@ -2,6 +2,7 @@ package org.corelink.node.wire;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -163,7 +164,8 @@ final class GpuFields {
     // ---- what is measured ----
 
     private static final Map<GpuMetric, GpuColumn<Integer>> METRICS = Arrays.stream(GpuMetric.values())
-            .collect(Collectors.toUnmodifiableMap(metric -> metric, GpuFields::columnOf));
+            .collect(Collectors.toMap(
+                    metric -> metric, GpuFields::columnOf, (first, _) -> first, () -> new EnumMap<>(GpuMetric.class)));
 
     private GpuFields() {}
 
