@@ -16,7 +16,7 @@ import org.corelink.testing.Eventually;
 import org.jspecify.annotations.Nullable;
 
 /** A page's WebSocket without the page. */
-final class LiveSocket implements AutoCloseable {
+public final class LiveSocket implements AutoCloseable {
     private static final byte[] END = new byte[0];
 
     /** A connection that ended without a closing message, as browsers report it. */
@@ -34,7 +34,7 @@ final class LiveSocket implements AutoCloseable {
     }
 
     /** Opens it as a page of the console itself does. */
-    static LiveSocket open(ConsoleClient client) {
+    public static LiveSocket open(ConsoleClient client) {
         return open(client, origin(client), true);
     }
 
@@ -76,7 +76,7 @@ final class LiveSocket implements AutoCloseable {
     }
 
     /** The revisions of the next message, which must come. */
-    ReceivedUpdate next() throws InterruptedException {
+    public ReceivedUpdate next() throws InterruptedException {
         byte[] message = received.poll(Eventually.PATIENCE.toSeconds(), TimeUnit.SECONDS);
         assertThat(message).as("a push").isNotNull();
         return ReceivedUpdate.of(message);

@@ -18,6 +18,7 @@ final class Guest implements AutoCloseable {
     private final String name;
     private final Process process;
     private final Path log;
+    private final FakeNvml driver;
     private final int port = FreePorts.pair();
     private final int gossipPort = FreePorts.pair();
 
@@ -35,10 +36,9 @@ final class Guest implements AutoCloseable {
                     .addAll(List.of("--port", Integer.toString(port), "--gossip-port", Integer.toString(gossipPort)));
             builder.command().addAll(List.of("--data", folder.resolve("data").toString()));
         }
-        Path driver = FakeNvml.in(folder.resolve("driver"))
-                .show(FakeNode.dataCentre(GPUS))
-                .library();
-        builder.environment().put("LD_LIBRARY_PATH", driver.getParent().toString());
+        driver = FakeNvml.in(folder.resolve("driver")).show(FakeNode.dataCentre(GPUS));
+        builder.environment()
+                .put("LD_LIBRARY_PATH", driver.library().getParent().toString());
         process = builder.start();
     }
 
@@ -63,6 +63,11 @@ final class Guest implements AutoCloseable {
 
     int gossipPort() {
         return gossipPort;
+    }
+
+    /** Changes the temperature that its driver reports for the first GPU. */
+    void setCelsius(int celsius) throws IOException {
+        driver.show(FakeNode.dataCentre(GPUS).set(0, "temperature", celsius));
     }
 
     void requireAlive() throws IOException {

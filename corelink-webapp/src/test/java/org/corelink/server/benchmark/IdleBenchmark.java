@@ -3,6 +3,7 @@ package org.corelink.server.benchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.server.ConsoleClient;
+import org.corelink.server.LiveSocket;
 import org.corelink.server.SimulatedNeighbours;
 import org.corelink.server.TestAccount;
 import org.corelink.server.benchmark.Jitter.Interruptions;
@@ -26,6 +28,11 @@ final class IdleBenchmark {
     private static final int NEIGHBOURS = 252;
     private static final List<Integer> PAGES = List.of(1, 10, 200);
     private static final int JITTER_ROUNDS = 3;
+    private static final Duration LONGEST_WAIT = Duration.ofSeconds(30);
+    private static final List<Integer> NEW_CELSIUS = List.of(63, 67, 71, 74);
+
+    /** Time after a page or a change in which a console comes to rest. It is no multiple of the pause between two readings. */
+    private static final int REST_SECONDS = 23;
 
     /** Time in which a program that was stopped catches up with its timers. */
     private static final int CATCH_UP_SECONDS = 12;
@@ -102,6 +109,7 @@ final class IdleBenchmark {
         Map<Guest, Double> idle = idle(alone, members);
         TestAccount account = keep(TestAccount.create("corelink-bench"));
         pages(members, idle, account);
+        opening(alone.subList(0, applications.size()), account);
         closeAfter(kept);
         jitter(alone);
     }
@@ -160,13 +168,7 @@ final class IdleBenchmark {
 
     /** An update costs the CPU time beyond that of the idle console, divided by the messages that arrive. */
     private void pages(List<Guest> members, Map<Guest, Double> idle, TestAccount account) throws Exception {
-        Map<Guest, ConsoleClient> clients = new LinkedHashMap<>();
-        for (Guest member : members) {
-            ConsoleClient client = keep(new ConsoleClient(member.address()));
-            client.signIn(account.name(), account.password());
-            client.get("");
-            clients.put(member, client);
-        }
+        Map<Guest, ConsoleClient> clients = signIn(members, account);
         for (int count : PAGES) {
             int kept = running.size();
             Map<Guest, PushClients> pages = new LinkedHashMap<>();
@@ -190,6 +192,47 @@ final class IdleBenchmark {
             }
             closeAfter(kept);
         }
+    }
+
+    /** The longest time of several trials until a page that opens is current. */
+    private void opening(List<Guest> consoles, TestAccount account) throws Exception {
+        Map<Guest, ConsoleClient> clients = signIn(consoles, account);
+        Map<Guest, Long> longest = new LinkedHashMap<>();
+        for (int celsius : NEW_CELSIUS) {
+            TimeUnit.SECONDS.sleep(REST_SECONDS);
+            for (Guest console : consoles) {
+                long millis = millisUntilCurrent(console, clients.get(console), celsius);
+                longest.merge(console, millis, Math::max);
+            }
+        }
+        longest.forEach(
+                (console, millis) -> add("a page that opens: current after", console.name(), "%.0f ms", millis));
+    }
+
+    /** Opens the start page after the driver has begun to report a new highest temperature, and waits until the page shows it. */
+    private static long millisUntilCurrent(Guest console, ConsoleClient client, int celsius) throws Exception {
+        console.setCelsius(celsius);
+        long start = System.nanoTime();
+        client.get("");
+        try (LiveSocket socket = LiveSocket.open(client)) {
+            // A browser asks for this if it has missed an update.
+            String shown = client.get("live/snapshot").body();
+            while (!shown.contains(celsius + " °C") && System.nanoTime() - start < LONGEST_WAIT.toNanos()) {
+                shown = socket.next().json().toString();
+            }
+            return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+        }
+    }
+
+    private Map<Guest, ConsoleClient> signIn(List<Guest> consoles, TestAccount account) throws Exception {
+        Map<Guest, ConsoleClient> clients = new LinkedHashMap<>();
+        for (Guest console : consoles) {
+            ConsoleClient client = keep(new ConsoleClient(console.address()));
+            client.signIn(account.name(), account.password());
+            client.get("");
+            clients.put(console, client);
+        }
+        return clients;
     }
 
     /** The programs take turns, and the others are stopped meanwhile. */
