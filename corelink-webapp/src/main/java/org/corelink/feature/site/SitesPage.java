@@ -96,10 +96,15 @@ public class SitesPage {
                     site.console() == null ? "./" : site.console().toString(),
                     totals == null ? unknown : totals.online() + " / " + (totals.nodes() - totals.left()),
                     totals == null ? unknown : totals.freeGpus() + " / " + totals.gpus(),
-                    totals == null ? unknown : Quantity.watts(totals.watts()),
+                    totals == null || isPowerUnknown(totals) ? unknown : Quantity.watts(totals.watts()),
                     totals == null ? unknown : Long.toString(totals.problems()),
                     site.problem().orElse(Quantity.age(site.ageSeconds())),
                     failure == null ? "" : failure.reason());
+        }
+
+        /** A GPU never draws 0 W. The sum is 0 if no GPU reports its power. */
+        private static boolean isPowerUnknown(ClusterTotals totals) {
+            return totals.gpus() > 0 && totals.watts() == 0;
         }
     }
 }
