@@ -48,7 +48,7 @@ class ArchitectureTest {
                 .allSatisfy(detail -> assertThat(detail).contains(breach.getFullName()));
     }
 
-    /** Nodes would read the data of one feature as that of another. */
+    /** With a duplicate number, a feature would decode the wrong data. */
     @Test
     void sectionsHaveDifferentNumbers() {
         assertThat(OURS.stream()

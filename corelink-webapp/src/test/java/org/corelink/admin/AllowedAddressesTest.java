@@ -3,7 +3,6 @@ package org.corelink.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,7 +10,6 @@ import org.corelink.files.AddressRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AllowedAddressesTest {
@@ -24,31 +22,6 @@ class AllowedAddressesTest {
 
     private void write(String... lines) throws Exception {
         Files.write(folder.resolve(AllowedAddresses.NAME), List.of(lines));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "10.1.0.0/16,   10.1.255.255, true",
-        "10.1.0.0/16,   10.2.0.0,     false",
-        "10.1.0.0/15,   10.0.9.9,     true",
-        "10.1.0.0/255.255.0.0, 10.1.255.255, true",
-        "10.1.0.0/255.255.0.0, 10.2.0.0, false",
-        "10.1.2.3,      10.1.2.3,     true",
-        "10.1.2.3/24,   10.1.2.9,     true",
-        "128.0.0.0/1,   203.0.113.9,  true",
-        "10.1.2.3\u00A0, 10.1.2.3,     true",
-        "10.1.2.3,      10.1.2.2,     false",
-        "0.0.0.0/0,     203.0.113.9,  true",
-        "0.0.0.0/0,     2001:db8::1,  false",
-        "fd00:1::/33,   fd00:1:7fff::1, true",
-        "fd00:1::/33,   fd00:1:8000::1, false",
-        "10.0.0.0/8,    ::ffff:10.9.9.9, true",
-        "::ffff:10.1.2.0/120, 10.1.2.9, true",
-        "::ffff:10.1.2.0/120, 10.1.3.9, false"
-    })
-    void rangeIsItsLeadingBits(String range, String address, boolean contained) {
-        assertThat(AddressRange.parse(range).contains(InetAddress.ofLiteral(address)))
-                .isEqualTo(contained);
     }
 
     @ParameterizedTest

@@ -30,15 +30,15 @@ final class OpenObject {
         return read(parser, fields, (_, value) -> value.skipChildren());
     }
 
-    /** Reads these fields, and passes each other field to {@code others}. */
-    static OpenObject read(JsonParser parser, List<Field<?>> fields, BiConsumer<String, JsonParser> others) {
+    /** Reads these fields, and passes the remaining fields to {@code unknown}. */
+    static OpenObject read(JsonParser parser, List<Field<?>> fields, BiConsumer<String, JsonParser> unknown) {
         OpenObject object = new OpenObject(fields);
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
             parser.nextToken();
             int index = object.indexOf(name);
             if (index < 0) {
-                others.accept(name, parser);
+                unknown.accept(name, parser);
             } else {
                 object.values[index] = fields.get(index).reader().apply(parser);
             }
