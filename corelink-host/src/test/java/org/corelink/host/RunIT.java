@@ -185,4 +185,20 @@ class RunIT {
         assertThat(waiting.waitFor()).isZero();
         assertThat(read("output")).endsWith("my turn\n");
     }
+
+    /** As after Ctrl-Z: the command finds its connection closed, and the next console already running. */
+    @Test
+    void commandThatHasMissedARestartGetsNumbersOfGpus() throws Exception {
+        Process program = start(Integer.toString(GPUS), "--", "sleep", "1000");
+        eventually(() -> assertThat(run("1", "--no-wait", "--", "true")).endsWith("\n7"));
+        Process waiting = start("1", "--", "printenv", "CUDA_VISIBLE_DEVICES");
+        eventually(() -> assertThat(read("output")).contains("Place 1"));
+        assertThat(Shell.run("bash", "-c", "kill -STOP " + waiting.pid())).endsWith("0");
+        host.killConsole();
+        host.startConsole();
+        assertThat(Shell.run("bash", "-c", "kill -CONT " + waiting.pid())).endsWith("0");
+        program.destroyForcibly();
+        assertThat(waiting.waitFor()).isZero();
+        assertThat(read("output")).containsPattern("\n[0-7]\n$");
+    }
 }

@@ -57,7 +57,7 @@ record RunQuestion(
     /**
      * Reads the texts that {@code lib/run} sends. Each ends with a zero byte.
      *
-     * @throws IOException if the sender is a different program
+     * @throws IOException if the sender is a different program, or the question is meant for a former console
      * @throws IllegalArgumentException with the valid form if the user typed something invalid
      */
     static RunQuestion read(InputStream in) throws IOException {
@@ -66,7 +66,11 @@ record RunQuestion(
         if (!isFormer && !first.equals(FIRST)) {
             throw new IOException("the sender is not corelink --run");
         }
-        long pid = number(text(in));
+        String process = text(in);
+        if (isFormer && process.startsWith("0")) {
+            throw new IOException("the command also knows " + FIRST + ", and asks again");
+        }
+        long pid = number(process);
         long count = number(text(in));
         if (count == 0 || count > MOST) {
             throw new IOException("the question is damaged");

@@ -97,7 +97,7 @@ final class RunServer implements Closeable {
         try {
             while (!isClosed) {
                 Socket command = socket.accept();
-                if (open.size() > CONNECTIONS) {
+                if (isClosed || open.size() > CONNECTIONS) {
                     command.close();
                 } else {
                     open.add(command);

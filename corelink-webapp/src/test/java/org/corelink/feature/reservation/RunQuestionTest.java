@@ -43,6 +43,14 @@ class RunQuestionTest {
         assertThat(question.since(Duration.ofMinutes(10))).isEqualTo(Duration.ofMinutes(9));
     }
 
+    /** The command has lost its connection, and cannot know why. */
+    @Test
+    void questionForAFormerConsoleIsRefused() {
+        assertThatThrownBy(() -> read("corelink-run-1|04711|2|||no|60|-0330||"))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("asks again");
+    }
+
     /** The clock of the user goes forward in an hour. */
     @Test
     void timesAreThoseOfTheClockOfTheUser() throws IOException {
