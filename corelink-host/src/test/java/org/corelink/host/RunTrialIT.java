@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.host.release.Shell;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,6 +68,7 @@ class RunTrialIT {
         Path uses = Files.createDirectory(folder.resolve("uses"));
         Files.setPosixFilePermissions(uses, PosixFilePermissions.fromString("rwxrwxrwx"));
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
+        copyCommand();
         try (GpuHost host = new GpuHost(folder, GPUS)) {
             Process engine = new ProcessBuilder(host.in(List.of("bash", "-c", ENGINE, folder.toString())))
                     .inheritIO()
@@ -110,6 +112,13 @@ class RunTrialIT {
                 programs, GPUS, Duration.ofNanos(System.nanoTime() - begin).toSeconds(), restarts);
     }
 
+    /** The image can be in a home folder that the users cannot enter. */
+    private void copyCommand() throws IOException, InterruptedException {
+        String script = "cd \"$0\" && cp --parents bin/corelink lib/run \"$1\" && chmod -R a+rX \"$1/bin\" \"$1/lib\"";
+        assertThat(Shell.run("bash", "-c", script, AssembledImage.FOLDER.toString(), folder.toString()))
+                .isEqualToIgnoringWhitespace("0");
+    }
+
     private static List<Path> files(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.getFileName().toString().startsWith("use-"))
@@ -139,7 +148,7 @@ class RunTrialIT {
         }
         String user = Integer.toString(isDetached ? 0 : 20_001 + number % USERS);
         List<String> command = new ArrayList<>(List.of("setpriv", "--reuid", user, "--regid", user, "--clear-groups"));
-        command.addAll(host.command("1", "--", "bash", "-c", script).subList(4, 11));
+        command.addAll(List.of(folder + "/bin/corelink", "--run", "1", "--", "bash", "-c", script));
         return new ProcessBuilder(host.in(command))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("output-" + number).toFile())
