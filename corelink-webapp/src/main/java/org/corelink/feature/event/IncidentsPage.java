@@ -183,7 +183,7 @@ public class IncidentsPage {
 
     /** The night or the day, for "last night" in a search. */
     private String period(@Nullable Instant start) {
-        return start == null ? "" : NightOrDay.of(start, zone).inWords(now.atZone(zone));
+        return start == null ? "" : NightOrDay.of(start, zone).searchWords(now.atZone(zone));
     }
 
     /**
@@ -208,7 +208,7 @@ public class IncidentsPage {
                 .filter(incident -> view == View.NODES || !isOpen(incident, nodes))
                 .limit(LINES)
                 .collect(Collectors.groupingBy(
-                        incident -> period(incident.start()),
+                        incident -> NightOrDay.of(incident.start(), zone).inWords(now.atZone(zone)),
                         LinkedHashMap::new,
                         Collectors.mapping(incident -> past(incident, nodes), Collectors.toList())));
         return groups.entrySet().stream()

@@ -13,6 +13,7 @@ import java.util.Locale;
  * @param date of the day, or of the evening on which the night begins
  */
 record NightOrDay(LocalDate date, boolean isNight) {
+    private static final int DAWN_HOUR = 6;
     private static final int MORNING_HOUR = 8;
     private static final int EVENING_HOUR = 18;
     private static final DateTimeFormatter DAY = DateTimeFormatter.ofPattern("EEEE, d MMMM", Locale.ENGLISH);
@@ -22,6 +23,14 @@ record NightOrDay(LocalDate date, boolean isNight) {
         boolean isMorning = local.getHour() < MORNING_HOUR;
         LocalDate date = isMorning ? local.toLocalDate().minusDays(1) : local.toLocalDate();
         return new NightOrDay(date, isMorning || local.getHour() >= EVENING_HOUR);
+    }
+
+    /** Words by which people find it. Between midnight and dawn, "last night" can mean the present night or the one before. */
+    String searchWords(ZonedDateTime now) {
+        boolean isNightBefore = isNight
+                && now.getHour() < DAWN_HOUR
+                && date.equals(now.toLocalDate().minusDays(2));
+        return inWords(now) + (isNightBefore ? " last night" : "");
     }
 
     /** {@code "Last night, 18:00 – 08:00"}, {@code "Today"}, {@code "Saturday, 19 December"}. */
