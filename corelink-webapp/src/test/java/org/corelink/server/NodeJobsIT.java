@@ -59,11 +59,11 @@ class NodeJobsIT {
         openNode("sim-001");
         keyboard.tabTo("1 h");
         keyboard.press(Keys.ENTER);
-        browser.await("the last hour", () -> text("#time-axis").matches("\\d\\d:\\d\\d.*"));
+        browser.await("the last hour", () -> text("#time-axis").matches(NodePageIT.TIME + ".*"));
         keyboard.tabTo("GPU 0");
         keyboard.press(Keys.HOME);
         assertThat(text("[data-gpu='0'] .temp")).matches("\\d+ °C");
-        LocalTime then = LocalTime.parse(text("[data-history-time]"));
+        LocalTime then = LocalTime.parse(text("[data-history-time]").replaceFirst(".* ", ""));
         LocalTime now = LocalTime.parse(String.valueOf(browser.run("return new Date().toTimeString().slice(0, 8)")));
         assertThat(Math.floorMod(Duration.between(then, now).toMinutes(), 24 * 60))
                 .isBetween(59, 61);

@@ -23,6 +23,9 @@ import org.openqa.selenium.WebElement;
 /** The page of one node in a real Chromium. */
 @ArquillianTest
 class NodePageIT {
+    /** A time of the last hour. Soon after midnight, a day stands before it. */
+    static final String TIME = "(\\d+ [A-Z][a-z]+ ?)?\\d\\d:\\d\\d(:\\d\\d)?";
+
     private static final Path PICTURES = Path.of("target", "screenshots");
     private static Axe axe;
 
@@ -157,7 +160,7 @@ class NodePageIT {
         slider.sendKeys(Keys.HOME);
         assertThat(text("[data-history-time]"))
                 .as("stored minutes, until the console has run for an hour")
-                .matches("\\d\\d:\\d\\d(:\\d\\d)?");
+                .matches(TIME);
         assertThat(text("[data-gpu='0'] .util")).matches("\\d+ %");
         slider.sendKeys(Keys.END);
         assertThat(text("[data-history-time]")).as("the newest again").isEmpty();
@@ -201,7 +204,7 @@ class NodePageIT {
     @Test
     void periodIsInTheAddressAndComesBackWithIt() {
         openNode("sim-001");
-        browser.await("the last hour", () -> text("#time-axis").matches("\\d\\d:.*"));
+        browser.await("the last hour", () -> text("#time-axis").matches(TIME + ".*"));
         assertThat(text(".periods [aria-current=true]")).isEqualTo("1 h");
         String lastHour = address();
         browser.run("[...document.querySelectorAll('.periods a')].find((a) => a.textContent === '7 d').click()");
@@ -209,7 +212,7 @@ class NodePageIT {
         assertThat(text(".periods [aria-current=true]")).isEqualTo("7 d");
         browser.await("days", () -> text("#time-axis").matches("\\d+ [A-Z].*"));
         browser.run("history.back()");
-        browser.await("the last hour", () -> text("#time-axis").matches("\\d\\d:.*"));
+        browser.await("the last hour", () -> text("#time-axis").matches(TIME + ".*"));
         assertThat(address()).isEqualTo(lastHour);
         assertThat(text(".periods [aria-current=true]")).isEqualTo("1 h");
         assertThat(browser.complaints()).isEmpty();
