@@ -13,7 +13,7 @@ public record LoggedTask(String what, Runnable task) implements Runnable {
     public void run() {
         try {
             task.run();
-        } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+        } catch (RuntimeException | Error e) {
             LOG.log(System.Logger.Level.ERROR, what + " failed", e);
         }
     }

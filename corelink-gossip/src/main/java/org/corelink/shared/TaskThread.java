@@ -33,7 +33,7 @@ public final class TaskThread implements AutoCloseable {
         var _ = after(what, Duration.ZERO, task);
     }
 
-    /** Runs a task once, after a delay. The result tells when it has ended, and can cancel it. */
+    /** Runs a task once, after a delay. The result tells when it has ended, and can cancel it. After the end of the thread, it is cancelled. */
     public Future<?> after(String what, Duration delay, Runnable task) {
         return unlessEnded(() -> thread.schedule(new LoggedTask(what, task), delay.toNanos(), TimeUnit.NANOSECONDS));
     }
@@ -60,7 +60,9 @@ public final class TaskThread implements AutoCloseable {
             return schedule.get();
         } catch (RejectedExecutionException e) {
             LOG.log(System.Logger.Level.DEBUG, "the thread has ended", e);
-            return CompletableFuture.completedFuture(null);
+            Future<?> never = new CompletableFuture<>();
+            never.cancel(false);
+            return never;
         }
     }
 

@@ -2,6 +2,8 @@ package org.corelink.shared;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOError;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,7 +37,7 @@ class TaskThreadTest {
         CountDownLatch runs = new CountDownLatch(3);
         thread.repeatAtRate("the test", MOMENT, MOMENT, () -> {
             runs.countDown();
-            throw new StackOverflowError("always");
+            throw new IOError(new IOException("always"));
         });
         assertThat(runs.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
     }
@@ -49,7 +51,8 @@ class TaskThreadTest {
         thread.run("the test", () -> done.add("second"));
 
         assertThat(thread.finish(MOMENT)).isFalse();
-        thread.run("the test", () -> done.add("late"));
+        assertThat(thread.after("the test", Duration.ZERO, () -> done.add("late")))
+                .isCancelled();
         disk.release();
 
         assertThat(thread.finish(PATIENCE)).isTrue();
