@@ -117,6 +117,7 @@ public final class EmbeddedTomcat implements AutoCloseable {
         LoginService login = LoginService.start(config, accounts);
         tomcat.getHost().getPipeline().addValve(new ContextValve());
         tomcat.getHost().getPipeline().addValve(new SessionCookie());
+        tomcat.getHost().getPipeline().addValve(new FormerIdValve());
         // Before the parameters are read, because it replaces them.
         tomcat.getHost().getPipeline().addValve(new DisplayValve(login.displays()));
         tomcat.getHost().getPipeline().addValve(new ParametersValve());

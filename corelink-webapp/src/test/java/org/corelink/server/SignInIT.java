@@ -360,6 +360,46 @@ class SignInIT {
         }
     }
 
+    /** The requests of an open page go on while the id of its session changes. */
+    @Test
+    void passwordGivenAgainLosesNoRequestOfThePage() throws Exception {
+        admit("viewer", anna);
+        try (TestBrowser browser = new TestBrowser(server.port())) {
+            browser.signIn("cluster.xhtml", anna);
+            Object statuses = browser.runAsync("""
+                const [password, done] = arguments;
+                const seen = new Set();
+                let isChanging = true;
+                const ask = async (headers) => {
+                  while (isChanging) seen.add((await fetch('live/snapshot', { cache: 'no-store', headers })).status);
+                };
+                const change = async () => {
+                  for (let i = 0; i < 5; i++) {
+                    seen.add((await fetch('step-up', { method: 'POST', body: new URLSearchParams({ password }) })).status);
+                  }
+                  isChanging = false;
+                };
+                Promise.all([ask({}), ask({}), ask({ 'X-CoreLink-Person': 'true' }), change()])
+                  .then(() => done([...seen].sort().join()), (error) => done(String(error)));
+                """, anna.password());
+            assertThat(statuses).isEqualTo("200,204");
+        }
+    }
+
+    @Test
+    void formerIdOfASessionGivesNoAccess() throws Exception {
+        try (ConsoleClient client = signedIn(anna);
+                ConsoleClient thief = stranger()) {
+            String former = cookie(client);
+            assertThat(client.post("step-up", Map.of("password", anna.password()))
+                            .statusCode())
+                    .isEqualTo(204);
+            HttpResponse<String> answer = thief.send(
+                    HttpRequest.newBuilder(thief.uri("live/snapshot")).header("Cookie", "__Host-corelink=" + former));
+            assertThat(answer.statusCode()).isEqualTo(401);
+        }
+    }
+
     private static String cookie(ConsoleClient client) {
         java.net.CookieManager cookies =
                 (java.net.CookieManager) client.http().cookieHandler().orElseThrow();
