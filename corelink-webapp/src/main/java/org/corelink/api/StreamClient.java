@@ -107,8 +107,11 @@ final class StreamClient {
 
     /** Frames of server-sent events (WHATWG HTML, 9.2). */
     static final class StreamEvent {
-        /** A remark: it keeps the connection, and finds out that nobody reads any more. */
-        static final byte[] KEEP_ALIVE = ":\n\n".getBytes(StandardCharsets.UTF_8);
+        /**
+         * Comments: they keep the connection, and find out that nobody reads any more. With HTTP/2, Chromium confirms each write. After
+         * some confirmations of a few bytes, Tomcat suspects an attack and ends the connection.
+         */
+        static final byte[] KEEP_ALIVE = ":\n\n".repeat(40).getBytes(StandardCharsets.UTF_8);
 
         /** After which a client that lost the connection comes again, milliseconds. */
         private static final String RETRY = "retry: 2000\n";

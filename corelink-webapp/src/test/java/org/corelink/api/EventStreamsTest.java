@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.coyote.http2.Http2Protocol;
 import org.corelink.api.AccessFilter.Grant;
 import org.corelink.api.StreamClient.StreamKind;
 import org.corelink.cluster.ClusterView;
@@ -181,6 +182,14 @@ class EventStreamsTest {
         assertThat(streams.open(StreamKind.CLUSTER, PROGRAM)).isEmpty();
         streams.onGone(first.client());
         assertThat(streams.open(StreamKind.CLUSTER, PROGRAM)).isPresent();
+    }
+
+    /** Tomcat divides its threshold by the bytes that a client confirms, and forgives 20 of the result for each frame with data. */
+    @Test
+    void signOfLifeIsLongEnoughForHttp2() {
+        int overhead =
+                new Http2Protocol().getOverheadWindowUpdateThreshold() / StreamClient.StreamEvent.KEEP_ALIVE.length;
+        assertThat(overhead).isLessThan(20);
     }
 
     @Test
