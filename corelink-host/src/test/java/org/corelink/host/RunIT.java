@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.host.release.Shell;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code corelink --run} on a node with eight GPUs of a stand-in driver, in a network of its own. */
 class RunIT {
     private static final int GPUS = 8;
+    private static final List<Process> STARTED = new ArrayList<>();
 
     @TempDir
     private static Path folder;
@@ -51,10 +53,27 @@ class RunIT {
     }
 
     private static Process start(String... arguments) throws IOException {
-        return new ProcessBuilder(host.command(arguments))
+        Process program = new ProcessBuilder(host.command(arguments))
                 .redirectOutput(folder.resolve("output").toFile())
                 .redirectErrorStream(true)
                 .start();
+        STARTED.add(program);
+        return program;
+    }
+
+    /** Returns when the program runs. Other commands are also refused while it still waits for the GPUs of an earlier test. */
+    private static Process takeAllGpus() throws IOException, InterruptedException {
+        Process program = start(Integer.toString(GPUS), "--", "sleep", "1000");
+        eventually(() -> assertThat(program.info().command().orElse("")).endsWith("/sleep"));
+        assertThat(run("1", "--no-wait", "--", "true")).endsWith("\n7");
+        return program;
+    }
+
+    /** After a failure, the next test would wait for their GPUs. */
+    @AfterEach
+    void endPrograms() {
+        STARTED.forEach(Process::destroyForcibly);
+        STARTED.clear();
     }
 
     private static String read(String file) {
@@ -173,8 +192,7 @@ class RunIT {
 
     @Test
     void killedProgramsReturnTheirGpusAndAKilledConsoleKeepsTheLine() throws Exception {
-        Process program = start(Integer.toString(GPUS), "--", "sleep", "1000");
-        eventually(() -> assertThat(run("1", "--no-wait", "--", "true")).endsWith("\n7"));
+        Process program = takeAllGpus();
         Process waiting = start("1", "--", "echo", "my turn");
         eventually(() -> assertThat(read("output")).contains("Place 1"));
         host.killConsole();
@@ -189,8 +207,7 @@ class RunIT {
     /** As after Ctrl-Z: the command finds its connection closed, and the next console already running. */
     @Test
     void commandThatHasMissedARestartGetsNumbersOfGpus() throws Exception {
-        Process program = start(Integer.toString(GPUS), "--", "sleep", "1000");
-        eventually(() -> assertThat(run("1", "--no-wait", "--", "true")).endsWith("\n7"));
+        Process program = takeAllGpus();
         Process waiting = start("1", "--", "printenv", "CUDA_VISIBLE_DEVICES");
         eventually(() -> assertThat(read("output")).contains("Place 1"));
         assertThat(Shell.run("bash", "-c", "kill -STOP " + waiting.pid())).endsWith("0");
