@@ -145,6 +145,10 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response)
             throws ServletException, IOException {
+        if (request.getProtocol().startsWith("HTTP/1")) {
+            // The next request on this connection could get the same response, and with it a late write of the library.
+            response.setHeader("Connection", "close");
+        }
         HttpSession session = request.getSession(false);
         super.service(request, response);
         if (request.isAsyncStarted() && !LiveHandler.isDisplay(request) && LiveHandler.hasEnded(session)) {

@@ -24,9 +24,6 @@ final class TlsConnector {
     /** Browsers also send the cookies of all other programs on the host. */
     private static final int MAX_HEADER_BYTES = 32 * 1024;
 
-    /** What serves a connection takes 60 kB, which after a rush of a thousand need not be kept for the next. */
-    private static final int SPARE_PROCESSORS = 32;
-
     /** Of silence, in the middle of a request or of an answer: whoever is slower has gone. */
     private static final int STALLED_MILLIS = 10_000;
 
@@ -40,10 +37,15 @@ final class TlsConnector {
         Http11NioProtocol http11 = new RestingProtocol(
                 config.settings().access().certificate().isPresent() ? new AddressTls() : new NioEndpoint());
         http11.setSSLEnabled(true);
-        http11.addUpgradeProtocol(new Http2Protocol());
+        Http2Protocol http2 = new Http2Protocol();
+        http2.setReadTimeout(STALLED_MILLIS);
+        http2.setWriteTimeout(STALLED_MILLIS);
+        // Atmosphere's threads may still write to a response that has ended, so it must never serve another request.
+        http2.setDiscardRequestsAndResponses(true);
+        http11.setProcessorCache(0);
+        http11.addUpgradeProtocol(http2);
         http11.setConnectionTimeout(STALLED_MILLIS);
         http11.setKeepAliveTimeout(IDLE_MILLIS);
-        http11.setProcessorCache(SPARE_PROCESSORS);
         http11.setMaxHttpRequestHeaderSize(MAX_HEADER_BYTES);
         http11.setCompression("on");
         http11.setCompressibleMimeType(COMPRESSIBLE);
