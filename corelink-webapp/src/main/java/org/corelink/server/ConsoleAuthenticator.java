@@ -20,6 +20,7 @@ import org.corelink.auth.SignIn.SignInOutcome;
 import org.corelink.auth.SignInDialog.Step;
 import org.corelink.auth.SignInDialogs;
 import org.corelink.server.SignInPage.Problem;
+import org.corelink.web.RequestQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,8 +248,7 @@ final class ConsoleAuthenticator extends FormAuthenticator {
         if (!Set.of("GET", "HEAD").contains(request.getMethod())) {
             return pages.ofReferer(request.getHeader("Referer"));
         }
-        String query = request.getQueryString();
-        return pages.checked(request.getRequestURI() + (query == null ? "" : "?" + query));
+        return pages.checked(RequestQuery.appendTo(request.getRequestURI(), request));
     }
 
     private static boolean isSignIn(Request request) {

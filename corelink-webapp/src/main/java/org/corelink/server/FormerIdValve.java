@@ -8,6 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
+import org.corelink.web.RequestQuery;
 
 /**
  * Makes a browser repeat a request that it has sent while its session got a new id. A refusal would reload the page, and the cookie of
@@ -30,10 +31,8 @@ final class FormerIdValve extends ValveBase {
                 && SessionCookie.isFromBrowser(request)
                 && !request.getRequestURI().startsWith("//")) {
             LockSupport.parkNanos(PAUSE.toNanos());
-            String query = request.getQueryString();
             response.sendRedirect(
-                    request.getRequestURI() + (query == null ? "" : "?" + query),
-                    HttpServletResponse.SC_TEMPORARY_REDIRECT);
+                    RequestQuery.appendTo(request.getRequestURI(), request), HttpServletResponse.SC_TEMPORARY_REDIRECT);
         } else {
             getNext().invoke(request, response);
         }

@@ -7,6 +7,7 @@ import org.apache.catalina.Context;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
+import org.corelink.web.RequestQuery;
 
 /**
  * Redirects an address without the path of the console to the same address below the path. So bookmarks, scripts and links of
@@ -27,9 +28,8 @@ public final class PathValve extends ValveBase {
             getNext().invoke(request, response);
             return;
         }
-        String query = request.getQueryString();
-        String target = path.text() + (asked.equals(path.text()) ? "/" : asked) + (query == null ? "" : "?" + query);
-        response.sendRedirect(target, ConsolePath.REDIRECT);
+        String target = path.text() + (asked.equals(path.text()) ? "/" : asked);
+        response.sendRedirect(RequestQuery.appendTo(target, request), ConsolePath.REDIRECT);
     }
 
     /** The decoded path of a request, without that of the console; empty if the request is malformed. */

@@ -21,8 +21,7 @@ public class FormerPage {
 
     /** Redirects to the page at this address, with all parameters. */
     public void leadTo(String page) throws IOException {
-        String query = request.getQueryString();
         ExternalContext answer = FacesContext.getCurrentInstance().getExternalContext();
-        answer.redirect(request.getContextPath() + "/" + page + (query == null ? "" : "?" + query));
+        answer.redirect(RequestQuery.appendTo(request.getContextPath() + "/" + page, request));
     }
 }
