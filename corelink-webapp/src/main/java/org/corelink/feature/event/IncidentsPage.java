@@ -173,7 +173,7 @@ public class IncidentsPage {
                         || node.id().value().equals(asked)
                         || node.name().contains(asked))
                 && ProblemWords.areIn(
-                        String.join(" ", node.name(), texts, words(card.kind()), period(card.start())), getText());
+                        String.join(" ", node.name(), texts, words(card.kind()), timeWords(card.start())), getText());
     }
 
     /** Words by which people find a problem. */
@@ -182,7 +182,7 @@ public class IncidentsPage {
     }
 
     /** The night or the day, for "last night" in a search. */
-    private String period(@Nullable Instant start) {
+    private String timeWords(@Nullable Instant start) {
         return start == null ? "" : NightOrDay.of(start, zone).searchWords(now.atZone(zone));
     }
 
@@ -239,7 +239,7 @@ public class IncidentsPage {
                         news.kind().word(),
                         news.reason(),
                         kind(incident).map(IncidentsPage::words).orElse(""),
-                        period(incident.start())),
+                        timeWords(incident.start())),
                 getText());
     }
 
