@@ -1,9 +1,12 @@
 package org.corelink.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.corelink.host.release.Shell;
 import org.corelink.testing.FreePorts;
 
 /** The image that the build has assembled, as a user starts it. */
@@ -24,6 +27,14 @@ final class AssembledImage {
                 new ArrayList<>(List.of(image.resolve("lib/launch").toString(), "org.corelink.host.HostMain"));
         command.addAll(List.of(arguments));
         return command;
+    }
+
+    /** Copies it into a folder, which all users can then read. The original can be in a home folder that they cannot enter. */
+    static Path copyForEverybody(Path folder) throws IOException, InterruptedException {
+        String script = "cp -r \"$0\" \"$1/image\" && chmod -R a+rX \"$1\"";
+        assertThat(Shell.run("bash", "-c", script, FOLDER.toString(), folder.toString()))
+                .isEqualToIgnoringWhitespace("0");
+        return folder.resolve("image");
     }
 
     /** A console alone with itself: gossip on loopback, on ports that nobody else has. */

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.host.release.Shell;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -67,8 +66,7 @@ class RunTrialIT {
         int restarts = 0;
         Path uses = Files.createDirectory(folder.resolve("uses"));
         Files.setPosixFilePermissions(uses, PosixFilePermissions.fromString("rwxrwxrwx"));
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
-        copyCommand();
+        Path corelink = AssembledImage.copyForEverybody(folder).resolve("bin/corelink");
         try (GpuHost host = new GpuHost(folder, GPUS)) {
             Process engine = new ProcessBuilder(host.in(List.of("bash", "-c", ENGINE, folder.toString())))
                     .inheritIO()
@@ -76,7 +74,7 @@ class RunTrialIT {
             List<Process> commands = new ArrayList<>();
             try {
                 for (int i = 0; i < programs; i++) {
-                    commands.add(start(host, uses, i, seconds, i == 3));
+                    commands.add(start(host, corelink, uses, i, seconds, i == 3));
                 }
                 // At first while half of the commands or more still wait.
                 long next = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
@@ -112,13 +110,6 @@ class RunTrialIT {
                 programs, GPUS, Duration.ofNanos(System.nanoTime() - begin).toSeconds(), restarts);
     }
 
-    /** The image can be in a home folder that the users cannot enter. */
-    private void copyCommand() throws IOException, InterruptedException {
-        String script = "cd \"$0\" && cp --parents bin/corelink lib/run \"$1\" && chmod -R a+rX \"$1/bin\" \"$1/lib\"";
-        assertThat(Shell.run("bash", "-c", script, AssembledImage.FOLDER.toString(), folder.toString()))
-                .isEqualToIgnoringWhitespace("0");
-    }
-
     private static List<Path> files(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.getFileName().toString().startsWith("use-"))
@@ -140,7 +131,8 @@ class RunTrialIT {
     }
 
     /** A short program of one of the users, or one that leaves a container running, which only root may start. */
-    private Process start(GpuHost host, Path uses, int number, int seconds, boolean isDetached) throws IOException {
+    private Process start(GpuHost host, Path corelink, Path uses, int number, int seconds, boolean isDetached)
+            throws IOException {
         String script =
                 USE.formatted(seconds + "." + (2 + number % 7), uses, number).replace("$0", "$CUDA_VISIBLE_DEVICES");
         if (isDetached) {
@@ -148,7 +140,7 @@ class RunTrialIT {
         }
         String user = Integer.toString(isDetached ? 0 : 20_001 + number % USERS);
         List<String> command = new ArrayList<>(List.of("setpriv", "--reuid", user, "--regid", user, "--clear-groups"));
-        command.addAll(List.of(folder + "/bin/corelink", "--run", "1", "--", "bash", "-c", script));
+        command.addAll(List.of(corelink.toString(), "--run", "1", "--", "bash", "-c", script));
         return new ProcessBuilder(host.in(command))
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve("output-" + number).toFile())

@@ -109,7 +109,7 @@ class ServeIT {
     @Tag("release")
     @Test
     void ordinaryUserIsToldWhatToDoAboutPort443() throws Exception {
-        Path image = copyForEverybody();
+        Path image = AssembledImage.copyForEverybody(data);
         List<String> command = new ArrayList<>(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
         command.addAll(AssembledImage.command(image, "--serve", "--data", "/nowhere"));
         Process server = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -122,27 +122,12 @@ class ServeIT {
     @Tag("release")
     @Test
     void cacheOfClassesThatDoesNotFitIsSaidInOneLineAndTheConsoleStarts() throws Exception {
-        Process server = serve(copyForEverybody(), FreePorts.pair());
+        Process server = serve(AssembledImage.copyForEverybody(data), FreePorts.pair());
         assertThat(readUntil(server, "Ctrl-C").lines().filter(line -> line.contains("cache")))
                 .singleElement()
                 .asString()
                 .contains("does not fit", "build CoreLink again");
         assertThat(end(server)).isZero();
-    }
-
-    private Path copyForEverybody() throws IOException, InterruptedException {
-        Path copy = data.resolve("image");
-        assertThat(new ProcessBuilder("cp", "-r", AssembledImage.FOLDER.toString(), copy.toString())
-                        .inheritIO()
-                        .start()
-                        .waitFor())
-                .isZero();
-        assertThat(new ProcessBuilder("chmod", "-R", "a+rX", data.toString())
-                        .inheritIO()
-                        .start()
-                        .waitFor())
-                .isZero();
-        return copy;
     }
 
     private Process serve(int port) throws IOException {
