@@ -95,12 +95,13 @@ public final class UsageReports {
         }
         prices.look();
         ClusterView view = views.get();
+        // Before the sums: the last user of a node can arrive meanwhile.
+        Set<NodeId> loading = hours.loading(view);
         UsageSums sums = period.isRecent()
                 ? sums(view, period, group, hours.of(period), recent(period))
                 : byMonths(view, period, group);
         return UsageGroups.names(view, sums.labels()).contains(group)
-                ? UsageReport.of(
-                        view, period, group, sums, hours.missing(period, sums.marks(), view), hours.loading(view))
+                ? UsageReport.of(view, period, group, sums, hours.missing(period, sums.marks(), view), loading)
                 : of(period, UsageGroups.USER);
     }
 
