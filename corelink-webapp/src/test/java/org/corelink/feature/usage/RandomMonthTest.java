@@ -34,8 +34,9 @@ class RandomMonthTest {
     @TempDir
     private Path data;
 
+    /** A month takes seconds, so {@code corelink.seeds} would be too many. {@code -Dcorelink.months=100} plays more. */
     static LongStream seeds() {
-        return LongStream.range(0, Long.getLong("corelink.seeds", 6));
+        return LongStream.range(0, Long.getLong("corelink.months", 6));
     }
 
     @BeforeEach
