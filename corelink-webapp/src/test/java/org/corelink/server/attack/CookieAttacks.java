@@ -29,7 +29,11 @@ final class CookieAttacks {
 
     private static void addresses(Target target, Attack.Findings found) throws IOException {
         String id = target.cookie().replaceAll(".*=", "");
-        for (String name : List.of("jsessionid", target.cookie().replaceAll("=.*", ""))) {
+        // Browsers get the cookie under another name than programs.
+        String ofBrowser =
+                target.get("/cluster.xhtml", "Sec-Fetch-Site: none\r\n").first("set-cookie");
+        for (String cookie : List.of("jsessionid", target.cookie(), ofBrowser)) {
+            String name = cookie.replaceAll("=.*", "");
             RawAnswer answer = target.get("/live/snapshot;" + name + "=" + id, "");
             found.noteIf(answer.status() == 200, "a session in the path is taken");
         }

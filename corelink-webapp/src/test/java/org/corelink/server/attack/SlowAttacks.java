@@ -3,8 +3,11 @@ package org.corelink.server.attack;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 
 /** Clients that begin and do not go on. */
@@ -24,7 +27,9 @@ final class SlowAttacks {
     private SlowAttacks() {}
 
     private static void hold(Target target, Attack.Findings found) throws IOException {
-        List<SSLSocket> held = new ArrayList<>();
+        List<SSLSocket> held = new CopyOnWriteArrayList<>();
+        ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+        var _ = timer.scheduleWithFixedDelay(() -> held.forEach(SlowAttacks::keepAlive), 3, 3, TimeUnit.SECONDS);
         try {
             while (held.size() < MANY) {
                 held.add(begin(target));
@@ -35,9 +40,19 @@ final class SlowAttacks {
         } catch (IOException e) {
             found.noteIf(true, "client " + held.size() + " comes in no more: " + e.getMessage());
         } finally {
+            timer.close();
             for (SSLSocket socket : held) {
                 socket.close();
             }
+        }
+    }
+
+    /** One more letter of the request. Otherwise the server would end the connection, and have room for the next. */
+    private static void keepAlive(SSLSocket socket) {
+        try {
+            socket.getOutputStream().write('l');
+        } catch (IOException _) {
+            // The server may give up on such a client.
         }
     }
 
