@@ -35,6 +35,8 @@ class DocumentedLinesIT {
             DockerIT.class,
             "--join",
             DockerIT.class,
+            "--run",
+            RunIT.class,
             "--evict",
             SealedClusterIT.class,
             "--rotate-keys",
@@ -79,6 +81,8 @@ class DocumentedLinesIT {
                         || List.of(
                                         "--nodes",
                                         "--top",
+                                        "--fits",
+                                        "--wake",
                                         "--check",
                                         "--get-ca",
                                         "--help",
@@ -91,13 +95,15 @@ class DocumentedLinesIT {
 
     @Test
     void linesThatServeAreAnsweredAndEndWell() throws Exception {
+        assertThat(run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=gpu.example.org"
+                        + " -addext subjectAltName=DNS:gpu.example.org -out fullchain.pem -keyout privkey.pem"))
+                .endsWith("\n0");
         for (String line : lines().stream().filter(DocumentedLinesIT::isServing).toList()) {
             Process console = start(line);
+            String health = "https://localhost:" + (isOnPort(line) ? 8443 : 443) + "/healthz";
             try {
-                await(
-                        line,
-                        "[ \"$(curl -sk -o /dev/null -w '%{http_code}' https://localhost:%d/healthz)\" = 200 ]"
-                                .replace("%d", isOnPort(line) ? "8443" : "443"));
+                // A console with --path redirects.
+                await(line, "[ \"$(curl -skL -o /dev/null -w '%{http_code}' " + health + ")\" = 200 ]");
                 console.destroy();
                 assertThat(console.waitFor()).as(line).isZero();
             } finally {
@@ -124,6 +130,27 @@ class DocumentedLinesIT {
                 }
             }
             assertThat(run("./corelink --get-ca")).contains("\nSHA-256 ").endsWith("\n0");
+        } finally {
+            console.destroyForcibly().onExit().join();
+        }
+    }
+
+    @Test
+    void linesThatNeedOtherNodesSayThatThereAreNone() throws Exception {
+        Map<String, String> answers = Map.of("--fits", "No node has room", "--wake", "No node to wake has the name");
+        List<String> asking = lines().stream()
+                .filter(line -> answers.containsKey(option(line)))
+                .toList();
+        assertThat(asking).isNotEmpty();
+        Process console = start("./corelink --serve");
+        try {
+            await("the console", "./corelink --nodes | grep -q '1 node: 1 online'");
+            for (String line : asking) {
+                assertThat(run(line))
+                        .as(line)
+                        .contains(answers.get(option(line)))
+                        .endsWith("\n1");
+            }
         } finally {
             console.destroyForcibly().onExit().join();
         }
