@@ -42,13 +42,13 @@ class ContainerUserIT {
                 "--detach",
                 "--network",
                 "none",
-                "--user",
-                "1000",
                 "--name",
                 name,
                 "--env",
                 variable,
                 BASE,
+                "setpriv",
+                "--reuid=1000",
                 "sleep",
                 "600");
         assertThat(started).endsWith("\n0");
@@ -58,7 +58,7 @@ class ContainerUserIT {
                 .orElseThrow();
     }
 
-    /** The host can have an account with id 1000. */
+    /** The programs take id 1000 by themselves, as in many images. The host can have an account with this id. */
     @Test
     void programsInContainersBelongToNoAccountWithTheSameId() throws Exception {
         assumeTrue(!BASE.isEmpty(), "no base image is named");

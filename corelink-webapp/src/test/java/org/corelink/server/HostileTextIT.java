@@ -46,13 +46,17 @@ class HostileTextIT {
      */
     private record Page(String path, List<String> cells, String next) {}
 
+    /** Without an order, nodes with equal problems are one row. */
+    private static final String EACH_NODE = "cluster.xhtml?view=nodes&sort=-node";
+
     /** A new page with published data needs a line here. */
     private static final List<Page> PAGES = List.of(
             new Page(
-                    "cluster.xhtml?size=250&cols=node,state,model,version,label",
+                    "cluster.xhtml?sort=-node&size=250&cols=node,state,model,version,label",
                     List.of("[data-cell=node]", "[data-cell=model]", "[data-cell=state]", VERSION, LABEL),
                     ".none"),
-            new Page("cluster.xhtml", List.of("[data-cell=node]", "[data-cell=model]"), ".none"),
+            new Page(EACH_NODE, List.of("[data-cell=node]", "[data-cell=model]"), ".none"),
+            new Page("cluster.xhtml", List.of(), ".none"),
             new Page("machine.xhtml?id=00000bad00000001", List.of("main"), ".none"),
             new Page("events.xhtml?kind=%s", List.of(".events .name"), ".slice a[href*=before]"));
 
@@ -87,7 +91,7 @@ class HostileTextIT {
 
     /** On the open page, because live updates are as dangerous as rendered text. */
     private static void awaitHeard(TestBrowser browser, List<String> texts) {
-        browser.open("cluster.xhtml");
+        browser.open(EACH_NODE);
         browser.await("a live connection", () -> browser.is("#connection[data-state=live]"));
         browser.await(
                 "them on the page",

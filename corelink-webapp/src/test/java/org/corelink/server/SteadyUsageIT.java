@@ -40,7 +40,7 @@ class SteadyUsageIT {
     private static final String LOADING = "Still loading";
     private static final long MILLIS_PER_HOUR = 3_600_000;
     private static final Pattern ROW = Pattern.compile(
-            "data-key=\"([^\"]*)\".*?<td class=\"hours\">(?:<progress[^>]*>(?:</progress>)?)?([0-9.,]+).*?"
+            "data-key=\"([^\"]*)\".*?<td class=\"hours\"[^>]*>(?:<progress[^>]*>(?:</progress>)?)?([0-9.,]+).*?"
                     + "<td class=\"energy\">([0-9.,]+) kWh",
             Pattern.DOTALL);
 
@@ -85,14 +85,14 @@ class SteadyUsageIT {
                 node.start();
             }
             for (Neighbour node : all) {
-                eventually(() -> assertThat(node.asks("usage?period=month").body())
-                        .contains("user0", " EUR")
-                        .doesNotContain(LOADING));
+                awaitLoaded(node);
             }
             watch(all, LENGTH.dividedBy(6));
             beta.kill();
             watchWhile(List.of(alpha, gamma), beta::start);
             watch(all, LENGTH.dividedBy(3));
+            // What beta has not heard of gamma by then would be missing while gamma is off.
+            watchWhile(all, () -> awaitLoaded(beta));
             gamma.kill();
             watch(List.of(alpha, beta), LENGTH.dividedBy(6));
             watchWhile(List.of(alpha, beta), gamma::start);
@@ -105,6 +105,12 @@ class SteadyUsageIT {
             assertThat(course.highest).as(name).hasSizeGreaterThanOrEqualTo(USERS);
             assertThat(course.reads).as(name).isGreaterThan(course.loading);
         });
+    }
+
+    private static void awaitLoaded(Neighbour node) throws Exception {
+        eventually(() -> assertThat(node.asks("usage?period=month").body())
+                .contains("user0", " EUR")
+                .doesNotContain(LOADING));
     }
 
     private Neighbour node(String name, TestNetwork network, TestAccount account) throws IOException {

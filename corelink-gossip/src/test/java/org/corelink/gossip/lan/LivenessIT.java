@@ -62,7 +62,8 @@ class LivenessIT {
 
     @Test
     void nodesSeeEachOtherAndNobodyElse() throws IOException {
-        try (NodeView view = last.view()) {
+        // Other tests unplug the last node, which then fails to send.
+        try (NodeView view = cluster.node(1).view()) {
             assertThat(view.all())
                     .extracting(Sighting::member)
                     .containsExactlyInAnyOrder("n1", "n2", "n3", "n4", "n5", "n6", "n7", "n8");

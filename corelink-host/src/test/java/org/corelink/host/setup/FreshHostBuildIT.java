@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.corelink.host.release.ServedConsole;
 import org.corelink.server.Version;
 import org.junit.jupiter.api.Tag;
@@ -36,8 +37,10 @@ class FreshHostBuildIT {
             Path maven = node.inside(FreshHost.HOME.resolve("corelink/.mvn"));
             Files.writeString(Files.createDirectories(maven).resolve("maven.config"), "--offline\n");
 
+            // The commit after the number is that of the clone.
+            String number = Version.CURRENT.replaceFirst("\\+.*", "");
             assertThat(node.run("./corelink --version || cat corelink-host/target/build.log"))
-                    .endsWith("\nCoreLink " + Version.CURRENT + "\n0");
+                    .containsPattern("\nCoreLink " + Pattern.quote(number) + "\\+\\S+\n0$");
 
             ServedConsole.installGpus(node.inside(Path.of("/usr/local/bin")));
             assertThat(node.run("useradd --shell /bin/sh bert && echo bert:secret | chpasswd"))
