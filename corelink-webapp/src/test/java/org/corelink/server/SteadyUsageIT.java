@@ -91,7 +91,7 @@ class SteadyUsageIT {
             beta.kill();
             watchWhile(List.of(alpha, gamma), beta::start);
             watch(all, LENGTH.dividedBy(3));
-            // What beta has not heard of gamma by then would be missing while gamma is off.
+            // Beta cannot load gamma's users while gamma is off.
             watchWhile(all, () -> awaitLoaded(beta));
             gamma.kill();
             watch(List.of(alpha, beta), LENGTH.dividedBy(6));
