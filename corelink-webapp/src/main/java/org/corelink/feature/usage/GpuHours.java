@@ -268,9 +268,10 @@ public final class GpuHours {
     }
 
     /** The days of a period that nodes have not published yet. */
-    List<MissingDays> missing(UsagePeriod period, Map<NodeId, MarkedDays> marks, ClusterView view) {
+    List<MissingDays> missing(
+            UsagePeriod period, Map<NodeId, MarkedDays> marks, ClusterView view, Set<NodeId> loading) {
         LocalDate end = Collections.min(List.of(period.last(), published.date()));
-        return isOn ? PeriodHours.missing(marks, view, loading(view), period.first(), end) : List.of();
+        return isOn ? PeriodHours.missing(marks, view, loading, period.first(), end) : List.of();
     }
 
     /** The hours of a period by day; empty for the last 24 hours. */

@@ -101,7 +101,7 @@ public final class UsageReports {
                 ? sums(view, period, group, hours.of(period), recent(period))
                 : byMonths(view, period, group);
         return UsageGroups.names(view, sums.labels()).contains(group)
-                ? UsageReport.of(view, period, group, sums, hours.missing(period, sums.marks(), view), loading)
+                ? UsageReport.of(view, period, group, sums, hours.missing(period, sums.marks(), view, loading), loading)
                 : of(period, UsageGroups.USER);
     }
 
