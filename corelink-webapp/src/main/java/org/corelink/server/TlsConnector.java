@@ -37,7 +37,7 @@ final class TlsConnector {
         Http11NioProtocol http11 = new RestingProtocol(
                 config.settings().access().certificate().isPresent() ? new AddressTls() : new NioEndpoint());
         http11.setSSLEnabled(true);
-        Http2Protocol http2 = new Http2Protocol();
+        Http2Protocol http2 = new CancellableHttp2();
         http2.setReadTimeout(STALLED_MILLIS);
         http2.setWriteTimeout(STALLED_MILLIS);
         // Atmosphere's threads may still write to a response that has ended, so it must never serve another request.
