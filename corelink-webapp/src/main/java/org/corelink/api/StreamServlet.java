@@ -7,6 +7,7 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -58,15 +59,16 @@ public final class StreamServlet extends HttpServlet {
             opened.get().client().cut();
         }
         HttpTransfer.start(beginning, response);
+        OutputStream out = response.getOutputStream();
         AsyncContext async = request.startAsync();
         async.setTimeout(0);
         async.addListener(new CutAtEnd(opened.get().client()));
-        threads.execute(() -> serve(opened.get(), async));
+        threads.execute(() -> serve(opened.get(), out, async));
     }
 
-    private void serve(EventStreams.Opened opened, AsyncContext async) {
+    private void serve(EventStreams.Opened opened, OutputStream out, AsyncContext async) {
         try {
-            opened.client().serve(opened.first(), async.getResponse().getOutputStream());
+            opened.client().serve(opened.first(), out);
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "a stream client disconnected", e);
         } catch (InterruptedException e) {
@@ -100,6 +102,8 @@ public final class StreamServlet extends HttpServlet {
         @Override
         public void onError(AsyncEvent event) {
             client.cutAndWait();
+            // Otherwise the container renders the error page for a reader that has gone.
+            end(event.getAsyncContext());
         }
 
         @Override

@@ -2,6 +2,7 @@ package org.corelink.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -11,10 +12,15 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import java.util.logging.Logger;
 import java.util.zip.GZIPInputStream;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
@@ -29,29 +35,35 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A browser that leaves a page cancels its requests. The next page loads its files on the same connection of HTTP/2. */
 class CancelledRequestIT {
+    private static final String PASSWORD = "right-password";
     private static final String CONNECTION = "Connection-Id";
-    private static final HalfAnswers ANSWERS = new HalfAnswers();
 
+    private static HeldAnswers answers;
     private static EmbeddedTomcat server;
 
-    /** Sends the headers at once, and the text when the test says so. */
-    private static final class HalfAnswers extends ValveBase {
+    /** Names the connection. Of a text, it sends the headers at once, and the rest when the test says so. */
+    private static final class HeldAnswers extends ValveBase {
         final BlockingQueue<Thread> writers = new LinkedBlockingQueue<>();
         final Semaphore goOn = new Semaphore(0);
 
-        HalfAnswers() {
+        HeldAnswers() {
             super(true);
         }
 
         @Override
-        public void invoke(Request request, Response response) throws IOException {
+        public void invoke(Request request, Response response) throws IOException, ServletException {
             response.setHeader(CONNECTION, request.getServletConnection().getConnectionId());
             if (request.getParameter("bytes") == null) {
-                return;
+                getNext().invoke(request, response);
+            } else {
+                sendText(request, response);
             }
-            writers.add(Thread.currentThread());
+        }
+
+        private void sendText(Request request, Response response) throws IOException {
             response.setContentType("text/plain");
             response.flushBuffer();
+            writers.add(Thread.currentThread());
             goOn.acquireUninterruptibly();
             response.getOutputStream().write(text(Integer.parseInt(request.getParameter("bytes"))));
             if (Boolean.parseBoolean(request.getParameter("flush"))) {
@@ -62,10 +74,11 @@ class CancelledRequestIT {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
+        answers = new HeldAnswers();
         server = ConsoleInProcess.start(
                 folder,
-                new AccountOfEachRole("right-password"),
-                tomcat -> tomcat.getHost().getPipeline().addValve(ANSWERS));
+                new AccountOfEachRole(PASSWORD),
+                tomcat -> tomcat.getHost().getPipeline().addValve(answers));
     }
 
     @AfterAll
@@ -98,6 +111,31 @@ class CancelledRequestIT {
     }
 
     @Test
+    void streamThatIsCancelledAsItBeginsLogsNoError() throws Exception {
+        List<String> errors = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(answers.getContainer().getLogName());
+        log.setFilter(line -> errors.add(line.getMessage()));
+        try (ConsoleClient client = client()) {
+            client.signIn("viewer", PASSWORD);
+            String connection = connection(client);
+            Random random = new Random(1);
+            for (int i = 0; i < 300; i++) {
+                Future<?> stream = client.http()
+                        .sendAsync(request(client, "api/v1/stream").build(), HttpResponse.BodyHandlers.discarding());
+                LockSupport.parkNanos(random.nextInt(2_000_000));
+                stream.cancel(true);
+                // Tomcat takes a connection with little else than cancellations for an attack.
+                for (int others = 0; others < 3; others++) {
+                    assertThat(connection(client)).isEqualTo(connection);
+                }
+            }
+            assertThat(errors).isEmpty();
+        } finally {
+            log.setFilter(null);
+        }
+    }
+
+    @Test
     void answerThatIsNotCancelledIsCompressedOnceAndComplete() throws Exception {
         try (ConsoleClient client = client();
                 InputStream body = begin(client, "gzip", "?bytes=12000")) {
@@ -113,7 +151,7 @@ class CancelledRequestIT {
     private static InputStream begin(ConsoleClient client, String encoding, String query) throws Exception {
         HttpResponse<InputStream> answer = client.http()
                 .send(
-                        request(client, query)
+                        request(client, "healthz" + query)
                                 .header("Accept-Encoding", encoding)
                                 .build(),
                         HttpResponse.BodyHandlers.ofInputStream());
@@ -125,20 +163,20 @@ class CancelledRequestIT {
 
     /** Each request has a virtual thread of its own. */
     private static void finish() throws InterruptedException {
-        ANSWERS.goOn.release();
-        assertThat(ANSWERS.writers.take().join(Eventually.PATIENCE)).isTrue();
+        answers.goOn.release();
+        assertThat(answers.writers.take().join(Eventually.PATIENCE)).isTrue();
     }
 
     private static String connection(ConsoleClient client) throws Exception {
         return client.http()
-                .send(request(client, "").build(), HttpResponse.BodyHandlers.discarding())
+                .send(request(client, "healthz").build(), HttpResponse.BodyHandlers.discarding())
                 .headers()
                 .firstValue(CONNECTION)
                 .orElseThrow();
     }
 
-    private static HttpRequest.Builder request(ConsoleClient client, String query) {
-        return HttpRequest.newBuilder(client.uri("healthz" + query)).version(HttpClient.Version.HTTP_2);
+    private static HttpRequest.Builder request(ConsoleClient client, String path) {
+        return HttpRequest.newBuilder(client.uri(path)).version(HttpClient.Version.HTTP_2);
     }
 
     /** It can hardly be compressed. */
