@@ -29,6 +29,9 @@ final class FaultyHost {
     /** The clock of the console is ahead, so that its certificate of two days expires soon. */
     private static final Duration AHEAD = Duration.ofHours(45);
 
+    /** The console sees all processes of the machine. Those of real GPUs and of other test runs must not have this device of GPU 1 open. */
+    private static final long DEVICE = 1_000 + ProcessHandle.current().pid() % 9_000;
+
     private final Path folder;
     private final FakeNvml driver;
 
@@ -42,7 +45,7 @@ final class FaultyHost {
         write("uptime", "95.10 300.00\n");
         write("run/reboot-required", "*** System restart required ***\n");
         write("pstore/dmesg-efi_pstore-1", "<0>[ 86400.1] Kernel panic - not syncing: Fatal exception\n");
-        write("driver/nvidia/gpus/0000:18:00.0/information", "Device Minor: \t 1\n");
+        write("driver/nvidia/gpus/0000:18:00.0/information", "Device Minor: \t " + DEVICE + "\n");
         write("module/nvidia/version", VERSION + "\n");
         connect("200 Gb/sec (4X HDR)");
         Files.createDirectory(
