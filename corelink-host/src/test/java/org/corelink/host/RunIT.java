@@ -52,9 +52,10 @@ class RunIT {
         return host.run(arguments);
     }
 
-    /** GPUs that the test before has returned are given after their next reading. A command that waits for it says so. */
-    private static String afterWaiting(String output) {
-        return output.replaceFirst("^(corelink: Place .*\n)+corelink: You have .*\n", "");
+    /** Returned GPUs are given after their next reading. The second command waits for it, so all GPUs but its own are free. */
+    private static void awaitFreeGpus() throws IOException, InterruptedException {
+        assertThat(run(Integer.toString(GPUS), "--", "true")).endsWith("\n0");
+        assertThat(run("1", "--", "true")).endsWith("\n0");
     }
 
     private static Process start(String... arguments) throws IOException {
@@ -95,8 +96,8 @@ class RunIT {
         environment.put("BASH_FUNC_module%%", "() { echo \"module $1\"; }");
         environment.put("count", "mine");
         String script = "module Grüße; printf '%s|' \"$count\" \"$CUDA_VISIBLE_DEVICES\" \"$@\"; exit 42";
-        List<String> command = host.command("2", "--", "bash", "-c", script, "bash", "a b", "", "*", "ü");
-        assertThat(afterWaiting(Shell.run(environment, command)))
+        awaitFreeGpus();
+        assertThat(Shell.run(environment, host.command("2", "--", "bash", "-c", script, "bash", "a b", "", "*", "ü")))
                 .containsPattern("^module Grüße\nmine\\|[0-7],[0-7]\\|")
                 .endsWith("|a b||*|ü|\n42");
     }
@@ -106,7 +107,8 @@ class RunIT {
     void namesOfGpusAreNumbers() throws Exception {
         String script = "import os; print(os.environ['CUDA_DEVICE_ORDER'],"
                 + " len([int(x) for x in os.environ['CUDA_VISIBLE_DEVICES'].split(',')]))";
-        assertThat(afterWaiting(run("3", "--", "python3", "-c", script))).isEqualTo("PCI_BUS_ID 3\n0");
+        awaitFreeGpus();
+        assertThat(run("3", "--", "python3", "-c", script)).isEqualTo("PCI_BUS_ID 3\n0");
     }
 
     /** Their servers start programs with other variables. The scripts print their arguments. */

@@ -99,7 +99,12 @@ public final class ReservationBook {
      */
     public synchronized void onGpus(List<Gpu> newest, Duration age) {
         gpus = newest;
-        read = clock.get().uptime().minus(age);
+        // A reading arrives with each new state, and each time with another delay. It must not become older than an end
+        // that it has shown.
+        Duration time = clock.get().uptime().minus(age);
+        if (time.compareTo(read) > 0) {
+            read = time;
+        }
     }
 
     /**

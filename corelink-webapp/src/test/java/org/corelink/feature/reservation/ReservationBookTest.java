@@ -104,6 +104,28 @@ class ReservationBookTest {
         assertThat(book.line()).containsExactly(request);
     }
 
+    /** On a busy node, a reading that began just before the end arrives late first, and then at once with the next state. */
+    @Test
+    void aReturnedGpuStaysFreeWhenItsReadingArrivesAgain() {
+        ReservationBook book = open();
+        List<Gpu> gpus = List.of(gpu(0, null));
+        book.onGpus(gpus, Duration.ZERO);
+        RunningProcess process =
+                RunningProcess.find(ProcessHandle.current().pid()).orElseThrow();
+        GpuRequest request = new GpuRequest(process, "anna", "train.py", 1, _ -> true, null, Duration.ZERO);
+        book.add(request);
+        book.add(request);
+        book.remove(request);
+        assertThat(book.isOutdated()).as("asked again, so returned").isTrue();
+        pass(Duration.ofMillis(500));
+        book.onGpus(gpus, Duration.ofMillis(100));
+        assertThat(book.isOutdated()).isFalse();
+        pass(Duration.ofMillis(500));
+        book.onGpus(gpus, Duration.ofMillis(1_100));
+        book.add(request);
+        assertThat(gpus(book, request)).containsExactly(0);
+    }
+
     private static Reservation job(int gpu) {
         return new Reservation(List.of(gpu), "ben", null, "job " + gpu, null, true);
     }
