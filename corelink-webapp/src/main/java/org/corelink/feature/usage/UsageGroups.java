@@ -29,7 +29,7 @@ record UsageGroups(String name, Map<NodeId, NodeView> nodes, Map<NodeId, List<La
     static final String MODEL = "model";
     static final String GPU = "gpu";
 
-    /** The group without a name: removed nodes, nodes without the label, or energy that belongs to nobody. */
+    /** The group without a name: removed nodes, nodes without the label, or energy and GPUs without a known user. */
     static final String OTHER = "";
 
     static UsageGroups of(String name, ClusterView view, PeriodHours hours) {
@@ -76,7 +76,7 @@ record UsageGroups(String name, Map<NodeId, NodeView> nodes, Map<NodeId, List<La
             return List.of();
         }
         return switch (name) {
-            case USER -> row.accounts();
+            case USER -> row.users().isEmpty() ? List.of(OTHER) : row.accounts();
             case NODE, MODEL, GPU -> List.of(of(row.node().id(), gpu.index()));
             default -> List.of(value(PublishedHours.labels(row.node().state())));
         };

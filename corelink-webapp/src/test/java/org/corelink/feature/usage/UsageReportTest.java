@@ -141,4 +141,17 @@ class UsageReportTest {
         assertThat(report.since()).isEqualTo(DAY);
         assertThat(report.groups()).containsExactly("user", "node", "model", "gpu", "team");
     }
+
+    /** The nodes of an open cluster publish no users. */
+    @Test
+    void gpusOfUnknownUsersAreInALineOfEachGrouping() {
+        ClusterView view = Views.view(1, team("a", "vision", "anna"), Views.node("open", 97, 80));
+        for (String group : UsageGroups.names(view, Set.of())) {
+            UsageReport report = UsageReport.of(view, MONTH, group, UsageSums.NONE, List.of(), Set.of());
+            assertThat(report.lines().stream().mapToInt(UsageLine::gpus).sum())
+                    .as(group)
+                    .isEqualTo(report.total().gpus())
+                    .isEqualTo(3);
+        }
+    }
 }
