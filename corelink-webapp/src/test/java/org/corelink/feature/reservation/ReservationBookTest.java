@@ -92,9 +92,7 @@ class ReservationBookTest {
     void aProgramGetsNoGpuOfANewJob() {
         ReservationBook book = open();
         book.onGpus(List.of(gpu(0, null), gpu(1, null)), Duration.ZERO);
-        RunningProcess process =
-                RunningProcess.find(ProcessHandle.current().pid()).orElseThrow();
-        GpuRequest request = new GpuRequest(process, "anna", "train.py", 1, _ -> true, null, Duration.ZERO);
+        GpuRequest request = requestForOneGpu();
         book.add(request);
         assertThat(gpus(book, request)).containsExactly(0);
         jobs = List.of(job(0));
@@ -110,9 +108,7 @@ class ReservationBookTest {
         ReservationBook book = open();
         List<Gpu> gpus = List.of(gpu(0, null));
         book.onGpus(gpus, Duration.ZERO);
-        RunningProcess process =
-                RunningProcess.find(ProcessHandle.current().pid()).orElseThrow();
-        GpuRequest request = new GpuRequest(process, "anna", "train.py", 1, _ -> true, null, Duration.ZERO);
+        GpuRequest request = requestForOneGpu();
         book.add(request);
         book.add(request);
         book.remove(request);
@@ -124,6 +120,12 @@ class ReservationBookTest {
         book.onGpus(gpus, Duration.ofMillis(1_100));
         book.add(request);
         assertThat(gpus(book, request)).containsExactly(0);
+    }
+
+    private static GpuRequest requestForOneGpu() {
+        RunningProcess process =
+                RunningProcess.find(ProcessHandle.current().pid()).orElseThrow();
+        return new GpuRequest(process, "anna", "train.py", 1, _ -> true, null, Duration.ZERO);
     }
 
     private static Reservation job(int gpu) {
