@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The packaged command line with a real Docker: a container from its build to its end, in order. Runs only if
- * {@code corelink.docker.base} names a base image: {@code ./verify} creates it from the host's packages and skips slow
+ * {@code corelink.docker.base} names a base image: {@code ./verify --all} creates it from the host's packages and skips slow
  * tests, and {@code ./verify --full} uses debootstrap.
  */
 @Tag("release")
