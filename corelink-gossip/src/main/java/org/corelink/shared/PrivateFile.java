@@ -1,7 +1,6 @@
 package org.corelink.shared;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.CopyOption;
@@ -67,8 +66,8 @@ public final class PrivateFile {
 
     /** The content, cut after {@code maxBytes}; empty if there is no such file. */
     public static Optional<byte[]> read(Path file, int maxBytes) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            return Optional.of(in.readNBytes(maxBytes));
+        try {
+            return Optional.of(RegularFile.head(file, maxBytes));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -106,7 +105,7 @@ public final class PrivateFile {
 
     private static void write(Path file, byte[] content, Set<? extends OpenOption> options) throws IOException {
         boolean isNew = !Files.exists(file);
-        try (FileChannel channel = FileChannel.open(file, options, OWNER_ONLY)) {
+        try (FileChannel channel = FileChannel.open(RegularFile.requireOrMissing(file), options, OWNER_ONLY)) {
             if (isNew) {
                 giveToOwnerOfFolder(file);
             }

@@ -1,7 +1,6 @@
 package org.corelink.exec;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
@@ -11,12 +10,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.corelink.files.TimedReads;
+import org.corelink.shared.RegularFile;
 
 /**
- * Reads files of the kernel in {@code /proc} and {@code /sys}. A file that does not exist or cannot be read is empty. Any thread.
+ * Reads files of the kernel in {@code /proc} and {@code /sys}. A file that does not exist or cannot be read is empty, and so is
+ * anything but a regular file. Callers that must tell these apart use {@link #readOrThrow}. Any thread.
  */
 public final class ProcFiles {
     /** Where Linux has them. */
@@ -27,13 +30,36 @@ public final class ProcFiles {
     /** The first lines are enough where this is used. The whole {@code stat} of a node with many processors is longer. */
     private static final int BEGINNING = 16 * 1_024;
 
+    /** Enough for the socket table of a busy host. */
+    private static final int MAX_BYTES = 16 << 20;
+
+    /** Reading these takes the memory lock of the process, which it can hold indefinitely while it is stuck in a driver or on NFS. */
+    private static final Set<String> PROCESS_MEMORY =
+            Set.of("cmdline", "environ", "maps", "smaps", "smaps_rollup", "numa_maps");
+
     private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
     private static final int OCTAL_BASE = 8;
 
     private ProcFiles() {}
 
     public static String read(Path file) {
-        return read(file, Integer.MAX_VALUE);
+        return read(file, MAX_BYTES);
+    }
+
+    /**
+     * The whole text of a file.
+     *
+     * @throws java.nio.file.NoSuchFileException if there is none, as after the process has exited
+     * @throws IOException if its content is unknown
+     */
+    public static String readOrThrow(Path file) throws IOException {
+        return new String(guarded(file, () -> RegularFile.read(file, MAX_BYTES)), StandardCharsets.UTF_8);
+    }
+
+    private static byte[] guarded(Path file, TimedReads.Read<byte[]> read) throws IOException {
+        return PROCESS_MEMORY.contains(String.valueOf(file.getFileName()))
+                ? TimedReads.call(file.resolveSibling(""), read)
+                : read.run();
     }
 
     /** The first 16 KiB of a file. */
@@ -47,8 +73,8 @@ public final class ProcFiles {
 
     /** The beginning of a file that is not text. */
     public static byte[] bytes(Path file, int maxBytes) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return in.readNBytes(maxBytes);
+        try {
+            return guarded(file, () -> RegularFile.head(file, maxBytes));
         } catch (IOException e) {
             return new byte[0];
         }
@@ -93,6 +119,9 @@ public final class ProcFiles {
 
     /** The entries of a folder that match a pattern. */
     public static List<Path> list(Path folder, String names) {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
         List<Path> found = new ArrayList<>();
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, names)) {
             entries.forEach(found::add);

@@ -3,6 +3,7 @@ package org.corelink.files;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -15,6 +16,17 @@ public final class BlockingThreads {
     private static final Duration IDLE = Duration.ofSeconds(10);
 
     private BlockingThreads() {}
+
+    /** A thread for each task that finds no idle one. The caller limits how many tasks can block. */
+    static ExecutorService onDemand(String name) {
+        return new ThreadPoolExecutor(
+                0,
+                Integer.MAX_VALUE,
+                IDLE.toMillis(),
+                TimeUnit.MILLISECONDS,
+                new SynchronousQueue<>(),
+                Thread.ofPlatform().daemon().name(name).factory());
+    }
 
     /** At most so many threads, which end when they are idle. Further tasks wait for one. */
     public static ExecutorService upTo(int most, String name) {

@@ -1,15 +1,19 @@
 package org.corelink.files;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.StreamSupport;
+import org.corelink.shared.RegularFile;
 
 /**
  * Reads text files of other programs, such as {@code slurm.conf} and {@code /etc/passwd}, as people, editors and Windows save them: with a
@@ -29,12 +33,11 @@ public final class ForeignFile {
     /**
      * The text of a file, whose lines end with a line feed; empty if there is no such file.
      *
-     * @throws IOException if there is one, and its content is unknown
+     * @throws IOException if its content is unknown: it is unreadable, too large, not a regular file, or on a hung mount
      */
     public static Optional<String> read(Path file) throws IOException {
-        // The process that asks PAM uses this class, and has no other module.
-        try (InputStream in = Files.newInputStream(file)) {
-            return Optional.of(text(in.readNBytes(MAX_BYTES)));
+        try {
+            return Optional.of(text(TimedReads.call(file, () -> RegularFile.read(file, MAX_BYTES))));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -48,6 +51,40 @@ public final class ForeignFile {
             LOG.log(System.Logger.Level.DEBUG, "a file of another program cannot be read", e);
             return "";
         }
+    }
+
+    /**
+     * The entries of a directory whose names match a glob, sorted. A missing directory has none.
+     *
+     * @throws IOException if the directory exists and its entries are unknown
+     */
+    public static List<Path> list(Path directory, String glob) throws IOException {
+        return TimedReads.call(directory, () -> {
+            // Java opens the path before it checks the type, and that blocks on a pipe.
+            if (Files.exists(directory) && !Files.isDirectory(directory)) {
+                throw new NotDirectoryException(directory.toString());
+            }
+            try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
+                return StreamSupport.stream(entries.spliterator(), false)
+                        .sorted()
+                        .toList();
+            } catch (NoSuchFileException e) {
+                return List.of();
+            } catch (DirectoryIteratorException e) {
+                throw e.getCause();
+            }
+        });
+    }
+
+    /** Like {@link #list}, but only regular files. logind, for example, keeps a named pipe next to each session file. */
+    public static List<Path> regularFiles(Path directory, String glob) throws IOException {
+        List<Path> entries = list(directory, glob);
+        // An entry of unknown type stays in the list, so that reading it reports the error.
+        return TimedReads.call(
+                directory,
+                () -> entries.stream()
+                        .filter(entry -> Files.isRegularFile(entry) || !Files.exists(entry))
+                        .toList());
     }
 
     static String text(byte[] content) {

@@ -8,8 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.corelink.testing.SpecialFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ForeignFileTest {
     private static final String TEXT = "anna:J\u00f6rg\nben:1\n";
@@ -45,6 +48,24 @@ class ForeignFileTest {
         assertThat(ForeignFile.entries("# remark\n\n a=1,\\ \n2\n  # b\nc=\\\\\nd\n"))
                 .containsExactly("a=1,2", "c=\\\\", "d");
         assertThat(ForeignFile.entries("\\".repeat(1 << 20) + "\n")).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void specialFileIsUnknown(SpecialFiles kind) throws IOException {
+        Path file = kind.create(folder.resolve("gres.conf"));
+        assertThatExceptionOfType(IOException.class).isThrownBy(() -> ForeignFile.read(file));
+    }
+
+    @Test
+    void missingDirectoryIsEmptyAndUnreadableOneIsUnknown() throws IOException {
+        Path session = Files.createFile(folder.resolve("2"));
+        Path pipe = SpecialFiles.PIPE.create(folder.resolve("2.ref"));
+        assertThat(ForeignFile.list(folder, "*")).containsExactly(session, pipe);
+        assertThat(ForeignFile.regularFiles(folder, "*")).containsExactly(session);
+        assertThat(ForeignFile.list(folder.resolve("missing"), "*")).isEmpty();
+        assertThatExceptionOfType(IOException.class).isThrownBy(() -> ForeignFile.list(session, "*"));
+        assertThatExceptionOfType(IOException.class).isThrownBy(() -> ForeignFile.list(pipe, "*"));
     }
 
     @Test

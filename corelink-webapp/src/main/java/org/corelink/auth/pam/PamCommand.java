@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.shared.Impure;
+import org.corelink.shared.RegularFile;
 import org.jvnet.libpam.impl.PAMLibrary;
 
 /**
@@ -58,7 +59,7 @@ public record PamCommand(String service, Set<String> roleGroups) {
         Optional.ofNullable(System.getProperty(JNA_LIBRARY))
                 .ifPresent(library -> command.add("-D" + JNA_LIBRARY + "=" + library));
         command.add("-cp");
-        command.add(Stream.of(PamServer.class, Native.class, PAMLibrary.class)
+        command.add(Stream.of(PamServer.class, RegularFile.class, Native.class, PAMLibrary.class)
                 .map(type -> ClassPathEntry.of(type).toString())
                 .collect(Collectors.joining(System.getProperty("path.separator"))));
         command.add(PamServer.class.getName());

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import org.corelink.testing.SpecialFiles;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class HostTraitTest {
@@ -41,6 +43,17 @@ class HostTraitTest {
         write("run/systemd/sessions/c1", "UID=120\nTYPE=wayland\nCLASS=greeter\n");
         assertThat(traits("anna", "./corelink"))
                 .containsExactlyInAnyOrder(HostTrait.APT, HostTrait.DESKTOP, HostTrait.USER, HostTrait.CLONE);
+    }
+
+    /** logind keeps a named pipe next to each session file, and opening it blocks until the user logs out. */
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void pipesOfLoginSessionsAreNotOpened() throws IOException {
+        SpecialFiles.PIPE.create(root.resolve("run/systemd/sessions/2.ref"));
+        write("run/systemd/sessions/2", "UID=1000\nTYPE=tty\nCLASS=user\n");
+        assertThat(traits("root", "corelink")).isEmpty();
+        write("run/systemd/sessions/3", "UID=1000\nTYPE=x11\nCLASS=user\n");
+        assertThat(traits("root", "corelink")).containsExactly(HostTrait.DESKTOP);
     }
 
     /** The files there are those of the image. */

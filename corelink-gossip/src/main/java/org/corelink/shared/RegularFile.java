@@ -1,0 +1,63 @@
+package org.corelink.shared;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+
+/**
+ * Opens only regular files. Opening a named pipe blocks until another program opens it too, and a device can be endless. Symbolic links
+ * are followed. {@code /dev/null} counts as an empty file, because administrators mask files with it.
+ */
+public final class RegularFile {
+    private static final Path NULL_DEVICE = Path.of("/dev/null");
+
+    private RegularFile() {}
+
+    /**
+     * Opens a file for reading.
+     *
+     * @throws java.nio.file.NoSuchFileException if it doesn't exist
+     * @throws IOException if it isn't a regular file, or can't be opened
+     */
+    public static InputStream open(Path file) throws IOException {
+        return Files.newInputStream(require(file));
+    }
+
+    /** The whole content. A file with more than {@code maxBytes} is an error, so that a part is never mistaken for the whole. */
+    public static byte[] read(Path file, int maxBytes) throws IOException {
+        try (InputStream in = open(file)) {
+            byte[] content = in.readNBytes(maxBytes);
+            if (in.read() >= 0) {
+                throw new FileSystemException(file.toString(), null, "larger than the limit of " + maxBytes + " bytes");
+            }
+            return content;
+        }
+    }
+
+    /** The first {@code maxBytes} of the content. */
+    public static byte[] head(Path file, int maxBytes) throws IOException {
+        try (InputStream in = open(file)) {
+            return in.readNBytes(maxBytes);
+        }
+    }
+
+    /** Returns the path if it is safe to open, and otherwise throws like {@link #open}. */
+    public static Path require(Path file) throws IOException {
+        BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        if (attributes.isDirectory()) {
+            throw new FileSystemException(file.toString(), null, "a directory, not a regular file");
+        }
+        if (!attributes.isRegularFile() && !Files.isSameFile(file, NULL_DEVICE)) {
+            throw new FileSystemException(file.toString(), null, "a pipe, socket or device, not a regular file");
+        }
+        return file;
+    }
+
+    /** Like {@link #require} for a file that the caller creates if it is missing. */
+    public static Path requireOrMissing(Path file) throws IOException {
+        return Files.exists(file) ? require(file) : file;
+    }
+}
