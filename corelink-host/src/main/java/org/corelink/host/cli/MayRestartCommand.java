@@ -7,7 +7,8 @@ import java.time.Instant;
 import java.util.Optional;
 import org.corelink.exec.RunningProcess;
 import org.corelink.exec.Uptime;
-import org.corelink.feature.sleep.PersonUse;
+import org.corelink.feature.sleep.CurrentUse;
+import org.corelink.feature.sleep.WakeOnLanSetting;
 import org.corelink.files.TypedDuration;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.cli.PortOptions.ConsolePortOption;
@@ -47,7 +48,7 @@ final class MayRestartCommand extends HostCommand {
     @Option(
             names = "--idle",
             paramLabel = "TIME",
-            description = "Also requires that GPUs, terminals and screen were not used for this time, such as 2h.")
+            description = "Also requires no GPU use, login session, job, or CPU or I/O load for this time, such as 2h.")
     private @Nullable String idle;
 
     @Override
@@ -71,8 +72,10 @@ final class MayRestartCommand extends HostCommand {
         ClusterSource source = new ClusterAccess(context).open(port.number);
         try (var _ = source.client()) {
             Path data = context.store().dataFolder(context.localNames());
-            Optional<IdleCheck> check =
-                    idleTime().map(time -> new IdleCheck(time, new PersonUse(Path.of("/"), context.runner())));
+            Path root = Path.of("/");
+            Optional<IdleCheck> check = idleTime()
+                    .map(time ->
+                            new IdleCheck(time, new CurrentUse(root), new WakeOnLanSetting(root, context.runner())));
             return run(terminal, new Question(source, data, check), last);
         }
     }

@@ -2,36 +2,89 @@ package org.corelink.host.terminal;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.corelink.exec.Uptime;
-import org.corelink.feature.sleep.PersonUse;
+import org.corelink.feature.sleep.CurrentUse;
+import org.corelink.feature.sleep.HostUse;
+import org.corelink.feature.sleep.HostUse.Kind;
+import org.corelink.feature.sleep.UseHistory;
+import org.corelink.feature.sleep.WakeOnLanSetting;
 import org.corelink.files.TypedDuration;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.shared.JsonObject;
 
 /**
- * Decides whether this node has been idle for long enough.
+ * Decides whether this node has been idle for long enough, and can be woken again. Anything unknown counts as use.
  *
  * @param idle the time without use
- * @param people who use its terminals and its screen
  */
-public record IdleCheck(Duration idle, PersonUse people) {
+public record IdleCheck(Duration idle, CurrentUse host, WakeOnLanSetting wakeOnLan) {
     /** A node that is off must not miss a planned reservation. */
     private static final Duration NEXT = Duration.ofDays(1);
 
-    /** Why the node is not idle; empty if it is. */
+    /**
+     * Why the node is not idle; empty if it is. It lists all reasons, because an admin who tries the command always has a session, which
+     * would hide the others.
+     */
     public Optional<String> use(ClusterSource source, Instant now) throws ConsoleException, InterruptedException {
         WakeList list = WakeList.of(source);
-        Optional<String> reason = neverWoken(list).or(() -> gpus(list.gpusUsed(), Uptime.now(), now));
-        if (reason.isPresent()) {
-            return reason;
+        List<String> reasons = new ArrayList<>(hostUse(host.now(), list.hostUse(), host.since(now.minus(idle)), now));
+        gpus(list.gpusUsed(), Uptime.now(), now).ifPresent(reasons::add);
+        plan(source.object("/api/v1/reservations", Map.of()), source.self(), now)
+                .ifPresent(reasons::add);
+        wakeOnLan.problem(list.interfaces()).ifPresent(reasons::add);
+        neverWoken(list).ifPresent(reasons::add);
+        return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", reasons));
+    }
+
+    /**
+     * One reason for each kind of use.
+     *
+     * @param traces of use within the idle time
+     */
+    List<String> hostUse(List<HostUse> current, Optional<UseHistory> history, List<HostUse> traces, Instant now) {
+        List<String> reasons = new ArrayList<>();
+        Set<Kind> named = EnumSet.noneOf(Kind.class);
+        for (HostUse use : current) {
+            if (named.add(use.kind())) {
+                reasons.add(describe(use, "it is in use: ", "CoreLink can't tell whether it is in use: "));
+            }
         }
-        Optional<String> plan = plan(source.object("/api/v1/reservations", Map.of()), source.self(), now);
-        return plan.isPresent()
-                ? plan
-                : people.since(now.minus(idle)).map(use -> use + " in the last " + TypedDuration.text(idle));
+        Stream<HostUse> remembered = history.stream()
+                .flatMap(seen -> seen.last().stream())
+                .filter(entry -> entry.time().isAfter(now.minus(idle)))
+                .map(UseHistory.Entry::use);
+        String past = "it was used in the last " + TypedDuration.text(idle) + ": ";
+        for (HostUse use : Stream.concat(remembered, traces.stream()).toList()) {
+            if (named.add(use.kind())) {
+                reasons.add(describe(use, past, "CoreLink can't tell whether " + past));
+            }
+        }
+        gap(history, now).ifPresent(reasons::add);
+        return reasons;
+    }
+
+    private static String describe(HostUse use, String known, String unknown) {
+        return (use.kind() == Kind.UNKNOWN ? unknown : known) + use.details();
+    }
+
+    private Optional<String> gap(Optional<UseHistory> history, Instant now) {
+        if (history.isEmpty()) {
+            return Optional.of("the running server is too old to track sessions and load (upgrade or restart it)");
+        }
+        if (history.get().checked().isBefore(now.minus(UseHistory.MAX_GAP))) {
+            return Optional.of("the server has stopped checking sessions and load (see its log)");
+        }
+        return history.get().since().isAfter(now.minus(idle))
+                ? Optional.of(
+                        "the server has been watching sessions and load for less than " + TypedDuration.text(idle))
+                : Optional.empty();
     }
 
     /** Many computers do not wake, and would stay off until somebody presses their button. */

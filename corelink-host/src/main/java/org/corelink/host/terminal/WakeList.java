@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.corelink.feature.sleep.OtherHost;
+import org.corelink.feature.sleep.UseHistory;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException.Cause;
 import org.corelink.shared.JsonObject;
@@ -16,9 +17,15 @@ import org.corelink.shared.JsonObject;
  * @param interfaces of this node that the cluster uses
  * @param wasWoken whether this node was woken once
  * @param gpusUsed when GPUs of this node were last used or reserved; empty if unknown
+ * @param hostUse when this node was last used in other ways; empty if the server is of an earlier release
  * @param nodes all other nodes
  */
-public record WakeList(List<String> interfaces, boolean wasWoken, Optional<Instant> gpusUsed, List<OtherHost> nodes) {
+public record WakeList(
+        List<String> interfaces,
+        boolean wasWoken,
+        Optional<Instant> gpusUsed,
+        Optional<UseHistory> hostUse,
+        List<OtherHost> nodes) {
     public WakeList {
         interfaces = List.copyOf(interfaces);
         nodes = List.copyOf(nodes);
@@ -31,6 +38,7 @@ public record WakeList(List<String> interfaces, boolean wasWoken, Optional<Insta
                     answer.list("interfaces", String.class),
                     Boolean.TRUE.equals(answer.fields().get("wasWoken")),
                     answer.text("gpusUsed").map(Instant::parse),
+                    UseHistory.read(answer.object("hostUse")),
                     answer.list("nodes", JsonObject.class).stream()
                             .map(WakeList::host)
                             .toList());

@@ -8,7 +8,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.exec.ChildProcess;
-import org.corelink.feature.sleep.PersonUse;
+import org.corelink.feature.sleep.CurrentUse;
+import org.corelink.feature.sleep.HostUse;
+import org.corelink.feature.sleep.HostUse.Kind;
+import org.corelink.feature.sleep.UseHistory;
+import org.corelink.feature.sleep.WakeOnLanSetting;
 import org.corelink.shared.JsonObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,8 +20,52 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class IdleCheckTest {
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
-    private static final IdleCheck CHECK =
-            new IdleCheck(Duration.ofHours(2), new PersonUse(Path.of("nowhere"), ChildProcess::run));
+    private static final IdleCheck CHECK = new IdleCheck(
+            Duration.ofHours(2),
+            new CurrentUse(Path.of("nowhere")),
+            new WakeOnLanSetting(Path.of("nowhere"), ChildProcess::run));
+    private static final HostUse JOB = new HostUse(Kind.JOB, "Slurm job 12");
+
+    private static Instant ago(int minutes) {
+        return NOW.minus(Duration.ofMinutes(minutes));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "600, 0, 121, ''",
+        "600, 0, 119, it was used in the last 2 h: Slurm job 12",
+        "119, 0, 121, the server has been watching sessions and load for less than 2 h",
+        "600, 2, 121, the server has stopped checking sessions and load (see its log)"
+    })
+    void serverMustHaveSeenNoUseForTheWholeTime(int since, int checked, int used, String expected) {
+        UseHistory history = new UseHistory(ago(since), ago(checked), List.of(new UseHistory.Entry(JOB, ago(used))));
+        assertThat(String.join("; ", CHECK.hostUse(List.of(), Optional.of(history), List.of(), NOW)))
+                .isEqualTo(expected);
+    }
+
+    @Test
+    void eachKindOfUseIsNamedOnce() {
+        UseHistory history = new UseHistory(
+                ago(600),
+                NOW,
+                List.of(
+                        new UseHistory.Entry(JOB, NOW),
+                        new UseHistory.Entry(new HostUse(Kind.UNKNOWN, "processes can't be read"), ago(5))));
+        List<HostUse> traces = List.of(new HostUse(Kind.SESSION, "a login or logout"));
+        assertThat(CHECK.hostUse(List.of(JOB, JOB), Optional.of(history), traces, NOW))
+                .containsExactly(
+                        "it is in use: Slurm job 12",
+                        "CoreLink can't tell whether it was used in the last 2 h: processes can't be read",
+                        "it was used in the last 2 h: a login or logout");
+    }
+
+    @Test
+    void serverOfAnEarlierReleaseCannotVouchForTheHost() {
+        assertThat(CHECK.hostUse(List.of(), Optional.empty(), List.of(), NOW))
+                .singleElement()
+                .asString()
+                .contains("too old");
+    }
 
     @ParameterizedTest
     @CsvSource({"121, 600, true", "119, 600, false", "121, 119, false"})
@@ -29,10 +77,10 @@ class IdleCheckTest {
 
     @Test
     void nodeMustHaveBeenWokenOnce() {
-        assertThat(IdleCheck.neverWoken(new WakeList(List.of(), false, Optional.empty(), List.of()))
+        assertThat(IdleCheck.neverWoken(new WakeList(List.of(), false, Optional.empty(), Optional.empty(), List.of()))
                         .orElse(""))
                 .contains("never woken", "corelink --wake");
-        assertThat(IdleCheck.neverWoken(new WakeList(List.of(), true, Optional.empty(), List.of())))
+        assertThat(IdleCheck.neverWoken(new WakeList(List.of(), true, Optional.empty(), Optional.empty(), List.of())))
                 .isEmpty();
     }
 

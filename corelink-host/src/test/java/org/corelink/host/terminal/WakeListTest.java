@@ -16,6 +16,7 @@ class WakeListTest {
             List.of("eth0"),
             false,
             Optional.empty(),
+            Optional.empty(),
             List.of(
                     new OtherHost("a4", "ws4", "left", CARD),
                     new OtherHost("a5", "ws5", "left", List.of()),

@@ -37,6 +37,7 @@ public final class Sleep implements Feature {
     private final WokenHosts woken;
     private final StoredAddresses stored;
     private final GpuUse use;
+    private final UseWatch hostUse = UseWatch.start(Path.of("/"));
     private final Waking waking;
     private Instant looked = Instant.MIN;
     private volatile WakeReading reading = WakeReading.UNKNOWN;
@@ -65,7 +66,8 @@ public final class Sleep implements Feature {
     public List<Route> routes() {
         return List.of(Route.json(
                 "/api/v1/wake",
-                call -> call.answer(WakeJson.of(interfaces(), reading.isProven(), use.last(), others()))));
+                call -> call.answer(
+                        WakeJson.of(interfaces(), reading.isProven(), use.last(), hostUse.history(), others()))));
     }
 
     private List<String> interfaces() {
@@ -97,6 +99,11 @@ public final class Sleep implements Feature {
             looked = now.time();
             stored.look(view);
         }
+    }
+
+    @Override
+    public void close() {
+        hostUse.close();
     }
 
     private WakeReading read(ClusterView view, Instant now) {

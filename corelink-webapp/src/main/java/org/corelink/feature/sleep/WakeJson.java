@@ -15,11 +15,18 @@ final class WakeJson {
      * @param interfaces of this node that the cluster uses
      * @param wasWoken whether this node was woken once
      * @param gpusUsed when GPUs of this node were last used or reserved
+     * @param hostUse when this node was last used in other ways
      */
-    static byte[] of(List<String> interfaces, boolean wasWoken, Optional<Instant> gpusUsed, List<OtherHost> nodes) {
+    static byte[] of(
+            List<String> interfaces,
+            boolean wasWoken,
+            Optional<Instant> gpusUsed,
+            UseHistory hostUse,
+            List<OtherHost> nodes) {
         return JsonFields.document(json -> json.texts("interfaces", interfaces)
                 .flag("wasWoken", wasWoken)
                 .text("gpusUsed", gpusUsed.orElse(null))
+                .object("hostUse", hostUse::write)
                 .objects("nodes", nodes, WakeJson::write));
     }
 

@@ -1,0 +1,138 @@
+package org.corelink.feature.sleep;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.corelink.exec.ProcFiles;
+import org.corelink.exec.ProcessAccount;
+import org.corelink.feature.sleep.HostUse.Kind;
+import org.corelink.shared.Impure;
+
+/**
+ * Finds use that logind doesn't list: SSH and console logins without {@code pam_systemd}, terminals of tmux, screen or Jupyter, and Slurm
+ * jobs. Repeated scans are cheap, because they skip the processes that had nothing to do with any of these. One thread.
+ */
+@Impure
+final class UserProcesses {
+    /** Only an authenticated connection has no tag in brackets, such as {@code [priv]}, {@code [net]} or {@code [listener]}. */
+    private static final Pattern SSH_TITLE = Pattern.compile("sshd(?:-session)?: ([^\\[]{1,200})");
+
+    /** With cgroup v2, a slurmstepd without a job is always running. */
+    private static final Pattern STEP_TITLE = Pattern.compile("slurmstepd: \\[([^.\\]]{1,40}).{0,200}");
+
+    /** Positions in {@code stat}, after the name. */
+    private static final int STATE = 0;
+
+    private static final int TERMINAL = 4;
+
+    private static final int PTS_MAJOR = 136;
+
+    private final Path root;
+    private final Path proc;
+    private Set<Path> irrelevant = Set.of();
+
+    /** Reads under {@code root}, which is {@code /} outside tests. */
+    UserProcesses(Path root) {
+        this.root = root;
+        proc = root.resolve("proc");
+    }
+
+    List<HostUse> scan() {
+        return HostUse.read("processes", this::read);
+    }
+
+    /** Call this when a scan is left out, because process ids are reused over time. */
+    void forget() {
+        irrelevant = Set.of();
+    }
+
+    private List<HostUse> read() throws IOException {
+        List<Path> processes = ProcFiles.processes(proc);
+        if (processes.isEmpty() || ProcFiles.beginning(proc.resolve("1/stat")).isEmpty()) {
+            return List.of(HostUse.unknown("other users' processes are hidden (run CoreLink as root)"));
+        }
+        List<HostUse> found = new ArrayList<>();
+        Set<Path> skipped = new HashSet<>();
+        for (Path process : processes) {
+            String stat = irrelevant.contains(process) ? "" : ProcFiles.beginning(process.resolve("stat"));
+            if (isRelevant(stat)) {
+                use(process, stat).ifPresent(found::add);
+            } else {
+                skipped.add(process);
+            }
+        }
+        irrelevant = skipped;
+        return found;
+    }
+
+    private static boolean isRelevant(String stat) {
+        String name = name(stat);
+        return !name.isEmpty()
+                && !ProcFiles.field(stat, STATE).equals("Z")
+                && (name.startsWith("sshd") || name.equals("slurmstepd") || terminal(stat) != 0);
+    }
+
+    private Optional<HostUse> use(Path process, String stat) throws IOException {
+        String name = name(stat);
+        if (name.equals("slurmstepd")) {
+            return title(process, STEP_TITLE).map(job -> new HostUse(Kind.JOB, "Slurm job " + job));
+        }
+        if (name.startsWith("sshd")) {
+            return title(process, SSH_TITLE).map(user -> new HostUse(Kind.SESSION, "an SSH connection (" + user + ")"));
+        }
+        // A login prompt has a terminal too, but no process below login.
+        boolean isUser = hasPseudoTerminal(stat)
+                || name(ProcFiles.beginning(ProcFiles.parent(process).resolve("stat")))
+                        .equals("login");
+        return isUser ? Optional.of(describeTerminal(process, name)) : Optional.empty();
+    }
+
+    private static HostUse describeTerminal(Path process, String name) {
+        String user = Objects.requireNonNullElse(ProcessAccount.of(process), "a user");
+        return new HostUse(
+                Kind.SESSION, user + "'s terminal session (" + name + ", PID " + process.getFileName() + ")");
+    }
+
+    /** The terminal of a service started with {@code docker run -t} is not in the host's {@code /dev/pts}. */
+    private boolean hasPseudoTerminal(String stat) {
+        int device = terminal(stat);
+        int major = (device >> 8) & 0xfff;
+        int minor = (device & 0xff) | ((device >>> 12) & 0xfff00);
+        return major == PTS_MAJOR && Files.exists(root.resolve("dev/pts/" + minor));
+    }
+
+    /** The first group of the process title, if it matches. */
+    private static Optional<String> title(Path process, Pattern pattern) throws IOException {
+        String title;
+        try {
+            title = ProcFiles.readOrThrow(process.resolve("cmdline"));
+        } catch (IOException e) {
+            if (Files.notExists(process)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+        Matcher matcher = pattern.matcher(title.replace('\0', ' ').strip());
+        return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
+    }
+
+    private static String name(String stat) {
+        int start = stat.indexOf('(');
+        int end = stat.lastIndexOf(')');
+        return start < 0 || end < start ? "" : stat.substring(start + 1, end);
+    }
+
+    /** The device number of the controlling terminal; 0 for none. */
+    private static int terminal(String stat) {
+        String number = ProcFiles.field(stat, TERMINAL);
+        return number.isEmpty() ? 0 : (int) Long.parseLong(number);
+    }
+}

@@ -1,0 +1,84 @@
+package org.corelink.feature.sleep;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.corelink.exec.Command;
+import org.corelink.exec.ProcFiles;
+import org.corelink.exec.ProgramResult;
+import org.corelink.exec.ProgramRunner;
+import org.corelink.node.machine.HardwareAddresses;
+import org.corelink.shared.Impure;
+
+/**
+ * Checks that a network card would wake this host now. The setting is easily lost at a reboot or a driver update. The kernel only shows it
+ * with {@code CAP_NET_ADMIN}, which the service doesn't have, so the command asks ethtool.
+ *
+ * @param root {@code /} outside tests
+ */
+@Impure
+public record WakeOnLanSetting(Path root, ProgramRunner programs) {
+    private static final Pattern WAKE_ON = Pattern.compile("(?m)^\\h*+Wake-on: ([a-z]++)$");
+
+    /** ethtool's letter for the packet that {@link WakePacket} sends. */
+    private static final String MAGIC_PACKET = "g";
+
+    /**
+     * Why the host might stay off; empty if a card behind these interfaces has Wake-on-LAN enabled.
+     *
+     * @param interfaces those that the cluster uses
+     */
+    public Optional<String> problem(List<String> interfaces) throws InterruptedException {
+        List<String> problems = new ArrayList<>();
+        for (String card : cards(interfaces)) {
+            Optional<String> problem = problem(card, ethtool(card));
+            if (problem.isEmpty()) {
+                return problem;
+            }
+            problems.add(problem.get());
+        }
+        return problems.stream()
+                .findFirst()
+                .or(() -> Optional.of("the cluster uses none of its network cards, so Wake-on-LAN can't reach it"));
+    }
+
+    /** A bridge, bond or VLAN has no setting of its own. */
+    private List<String> cards(List<String> interfaces) {
+        Path net = root.resolve("sys/class/net");
+        HardwareAddresses addresses = new HardwareAddresses(net);
+        List<String> used = addresses.of(interfaces);
+        return ProcFiles.list(net, "*").stream()
+                .filter(device -> Files.exists(device.resolve("device")))
+                .map(device -> String.valueOf(device.getFileName()))
+                .filter(name -> addresses.of(List.of(name)).stream().anyMatch(used::contains))
+                .sorted()
+                .toList();
+    }
+
+    /** The PATH of cron has no {@code /usr/sbin}. */
+    private ProgramResult ethtool(String card) throws InterruptedException {
+        ProgramResult result = programs.run(Command.of("ethtool", card));
+        return result instanceof ProgramResult.NotInstalled && Files.exists(root.resolve("usr/sbin/ethtool"))
+                ? programs.run(Command.of("/usr/sbin/ethtool", card))
+                : result;
+    }
+
+    private static Optional<String> problem(String card, ProgramResult ethtool) {
+        Matcher setting = WAKE_ON.matcher(ethtool.text());
+        if (setting.find()) {
+            return setting.group(1).contains(MAGIC_PACKET)
+                    ? Optional.empty()
+                    : Optional.of("Wake-on-LAN is off on " + card + " (to turn it on: ethtool -s " + card + " wol g)");
+        }
+        String unknown = "CoreLink can't tell whether Wake-on-LAN is enabled on " + card;
+        if (ethtool instanceof ProgramResult.Ended ended && ended.errors().contains("Operation not permitted")) {
+            return Optional.of(unknown + " (run this command as root)");
+        }
+        return Optional.of(
+                ethtool.isSuccess() ? card + " doesn't support Wake-on-LAN" : unknown + " (" + ethtool.failure() + ")");
+    }
+}
