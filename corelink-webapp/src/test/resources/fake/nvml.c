@@ -362,6 +362,11 @@ static int processes(device *d, char letter, unsigned *size, char *out, size_t s
     unsigned found = 0, room = *size;
     int result = text_of(d, "processes", &value);
     if (result != SUCCESS) return result;
+    /* "processes.C !4" refuses only one of the lists. */
+    char list[16];
+    snprintf(list, sizeof list, "processes.%c", letter);
+    result = text_of(d, list, &value);
+    if (result != SUCCESS && result != UNSUPPORTED) return result;
     for (unsigned i = 0;; i++) {
         char name[32], letters[8];
         unsigned pid;
@@ -480,6 +485,8 @@ int nvmlDeviceGetMPSComputeRunningProcesses_v2(device *d, unsigned *size, char *
 int nvmlDeviceGetMPSComputeRunningProcesses_v3(device *d, unsigned *size, char *out) {
     return processes(d, 'M', size, out, sizeof(nvmlProcessInfo_t));
 }
+
+int nvmlDeviceGetNumaNodeId(device *d, unsigned *out) { return number32(d, "numa", out); }
 
 int nvmlDeviceGetMigMode(device *d, unsigned *now, unsigned *pending) {
     *pending = 0;

@@ -33,6 +33,10 @@ public record GpuCondition(State state, @Nullable String reason) {
     public static final GpuCondition UNKNOWN_DEVICE =
             new GpuCondition(State.WORKING, "CoreLink does not know this device");
 
+    /** A MIG GPU that works, but whose memory and processes need the driver's monitor capability. */
+    public static final GpuCondition MIG_DENIED =
+            new GpuCondition(State.WORKING, "no permission to read MIG memory and processes");
+
     /** Of a GPU that had readings before. */
     static final GpuCondition NO_READINGS = new GpuCondition(State.UNKNOWN, "the driver gives no readings");
 
@@ -86,6 +90,11 @@ public record GpuCondition(State state, @Nullable String reason) {
     /** Whether all that is wrong are worn rows of its memory, which lasts until somebody acts. */
     public boolean isMemoryWorn() {
         return REMAPPING_PENDING.equals(reason) || REMAPPING_FAILED.equals(reason);
+    }
+
+    /** The condition of a MIG GPU after the driver denied access to its memory. A fault takes precedence. */
+    public GpuCondition withMigDenied() {
+        return equals(WORKING) || equals(NO_READINGS) ? MIG_DENIED : this;
     }
 
     /** Whether it is no GPU that CoreLink can read. */

@@ -114,6 +114,16 @@ public record GpuReading(
         return values.containsKey(GpuMetric.HOST_MEMORY_USED);
     }
 
+    /** Whether the GPU is powered down to save energy. No job runs on it then, and its sensors are off. */
+    public boolean isAsleep() {
+        return values.containsKey(GpuMetric.ASLEEP);
+    }
+
+    /** Whether Linux manages the GPU memory as a NUMA node. Memory in use then says nothing about processes. */
+    public boolean isMemoryManagedByKernel() {
+        return values.containsKey(GpuMetric.NUMA_NODE);
+    }
+
     public @Nullable Integer temperatureCelsius() {
         return value(GpuMetric.TEMPERATURE);
     }

@@ -37,7 +37,8 @@ public final class SharedMemory {
         put(values, GpuMetric.MEMORY_TOTAL, hostTotalMiB);
         put(values, GpuMetric.HOST_MEMORY_USED, hostUsedMiB);
         List<GpuProcess> processes = gpu.reading().processes();
-        if (processes != null) {
+        if (processes != null
+                && (processes.isEmpty() || processes.stream().anyMatch(each -> each.memoryMiB() != null))) {
             put(values, GpuMetric.MEMORY_USED, sum(processes));
         }
         return gpu.with(new GpuReading(values, gpu.reading().throttleReasons(), processes));

@@ -14,6 +14,7 @@ import org.corelink.gpu.GpuCondition.State;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSample;
+import org.corelink.gpu.StuckLoad;
 import org.corelink.gpu.ThrottleReason;
 import org.corelink.node.NodeState;
 import org.corelink.node.usage.ServedModel;
@@ -27,6 +28,9 @@ public final class GpuConditions {
 
     /** Limit where the driver reports no slow-down temperature: cards slow down at 87 to 93 °C. */
     private static final int HOT_CELSIUS = 85;
+
+    /** A GPU that is this far below the temperature that counts as hot is cool. */
+    private static final int COOL_MARGIN_CELSIUS = 15;
 
     private static final Set<ThrottleReason> HEAT =
             EnumSet.of(ThrottleReason.SOFTWARE_THERMAL, ThrottleReason.HARDWARE_THERMAL);
@@ -56,7 +60,8 @@ public final class GpuConditions {
         return !gpu.condition().isWorking()
                 || (state.hasGpuTrouble()
                         && !gpu.reading().hasMainMetrics()
-                        && !gpu.condition().isUnknownDevice());
+                        && !gpu.condition().isUnknownDevice()
+                        && !gpu.condition().equals(GpuCondition.MIG_DENIED));
     }
 
     /** Whether no GPU of a node works, so that the driver is the likely cause. */
@@ -117,6 +122,18 @@ public final class GpuConditions {
                 });
     }
 
+    static @Nullable String stuck(NodeState state, Gpu gpu) {
+        // The utilization arrives with every heartbeat, so it ends the problem before an outdated count of minutes
+        // does.
+        return gpu.reading().value(GpuMetric.STUCK_MINUTES) != null && StuckLoad.isFull(gpu.reading())
+                ? "is stuck at full load with no job"
+                : null;
+    }
+
+    static @Nullable String migDenied(NodeState state, Gpu gpu) {
+        return gpu.condition().equals(GpuCondition.MIG_DENIED) ? "is unreadable: no MIG permission" : null;
+    }
+
     static @Nullable String hasHiddenPrograms(NodeState state, Gpu gpu) {
         Integer count = gpu.reading().value(GpuMetric.UNLISTED_PROCESSES);
         return count == null
@@ -135,16 +152,37 @@ public final class GpuConditions {
                 && utilization != null
                 && (long) used * PERCENT > (long) total * HELD_MEMORY_PERCENT
                 && utilization < FreeGpu.BUSY_PERCENT
+                && !isOnlyKernelMemory(reading)
                 && ServedModel.on(state, gpu.index()).noneMatch(ServedModel::isUsedToday);
         return isHeld ? "is idle, but its memory is in use" : null;
     }
 
+    /** Whether Linux manages the GPU memory, and no listed process holds any of it. */
+    private static boolean isOnlyKernelMemory(GpuReading reading) {
+        return reading.isMemoryManagedByKernel()
+                && (reading.processes() == null || reading.processes().isEmpty());
+    }
+
     static @Nullable String throttledByHeat(NodeState state, Gpu gpu) {
-        if (isBroken(state, gpu) || !isAny(gpu.reading(), HEAT)) {
+        if (isBroken(state, gpu) || !isAny(gpu.reading(), HEAT) || isFalseHeatFlag(gpu.reading())) {
             return null;
         }
         Integer celsius = gpu.reading().temperatureCelsius();
         return celsius == null ? "throttled by heat" : "at " + celsius + " °C, throttled";
+    }
+
+    /**
+     * Laptop GPUs set the software flag while they are idle and cool. Under load it counts at any core temperature, because hot memory sets
+     * it too.
+     */
+    private static boolean isFalseHeatFlag(GpuReading reading) {
+        Integer celsius = reading.temperatureCelsius();
+        Integer utilization = reading.utilizationPercent();
+        return !isAny(reading, Set.of(ThrottleReason.HARDWARE_THERMAL))
+                && utilization != null
+                && utilization < FreeGpu.BUSY_PERCENT
+                && celsius != null
+                && celsius < hotCelsius(reading) - COOL_MARGIN_CELSIUS;
     }
 
     static @Nullable String hot(NodeState state, Gpu gpu) {

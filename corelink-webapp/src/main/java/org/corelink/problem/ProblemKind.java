@@ -154,6 +154,17 @@ public enum ProblemKind {
             "End all programs that use GPU {gpu} together with others. This command lists the programs",
             "{driver}",
             Delays.of(ZERO, ofMinutes(1), ofMinutes(1))),
+    LOAD_STUCK(
+            "stuck-load",
+            "broken",
+            Level.WARN,
+            true,
+            "GPU stuck at full load",
+            "The GPU has reported full utilization for a minute with no job on it, as can happen after a resume",
+            ofGpus(GpuConditions::stuck),
+            "The GPU driver is probably stuck. Reboot {node} once its other jobs have finished",
+            NextStep.RESTART,
+            Delays.of(ZERO, ofMinutes(10), ofMinutes(1))),
     DRIVER_ERROR(
             "xid",
             "other",
@@ -265,6 +276,18 @@ public enum ProblemKind {
             "End these programs if nobody needs them. This command lists all programs that have a GPU open",
             "{openers}",
             Delays.of(ofMinutes(10), ofHours(1), ofMinutes(1))),
+    MIG_DENIED(
+            "mig-access",
+            "other",
+            Level.WARN,
+            false,
+            "no permission to read MIG",
+            "The driver denies access to the memory and processes of a MIG GPU, as it does in containers",
+            ofGpus(GpuConditions::migDenied),
+            "Reading MIG GPUs needs the driver's monitor capability, which containers don't have. Install the CoreLink"
+                    + " package on {node} and run it as a service instead",
+            "sudo systemctl enable --now corelink",
+            Delays.NONE),
     DISK_FULL(
             "disk",
             "other",

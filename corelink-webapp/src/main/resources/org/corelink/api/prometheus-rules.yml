@@ -122,7 +122,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "The clock of {{ $labels.host }} is off by more than a second"}
       - alert: CoreLinkProblem
-        expr: max by (site, node, host, gpu, problem) (corelink_node_problem_start_timestamp_seconds{problem=~"memory|xid|recovery|driver-replaced|mount|link|unlisted|run-stalled"})
+        expr: max by (site, node, host, gpu, problem) (corelink_node_problem_start_timestamp_seconds{problem=~"memory|xid|recovery|driver-replaced|mount|link|unlisted|run-stalled|stuck-load"})
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.host }}{{ with $labels.gpu }} GPU {{ . }}{{ end }}: {{ $labels.problem }}"}

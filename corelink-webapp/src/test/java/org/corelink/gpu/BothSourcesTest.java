@@ -259,7 +259,10 @@ class BothSourcesTest {
                         GpuMetric.HOST_MEMORY_USED,
                         GpuMetric.XID_COUNT,
                         GpuMetric.RECOVERY_ACTION,
-                        GpuMetric.UNLISTED_PROCESSES);
+                        GpuMetric.UNLISTED_PROCESSES,
+                        GpuMetric.NUMA_NODE,
+                        GpuMetric.STUCK_MINUTES,
+                        GpuMetric.ASLEEP);
         assertThat(gpu.inventory().pcie())
                 .isEqualTo(new PcieLinks(
                         new PcieLink(5, 16), new PcieLink(5, 16), new PcieLink(4, 16), new PcieLink(5, 4)));
@@ -303,6 +306,19 @@ class BothSourcesTest {
             assertThat(sample.problem()).isNull();
             assertThat(FreeGpu.isFree(sample.gpus().get(1))).isFalse();
         }
+    }
+
+    @Test
+    void migGpuWithoutTheMonitorCapabilitySaysSo() throws IOException {
+        FakeNode node = FakeNode.dataCentre(3).set(0, "mig", 1).set(2, "mig", 1);
+        show(node.set(0, "memory.total", "!4").set(1, "memory.total", "!4").set(2, "memory.total", "!3"));
+        assertThat(nvml().sample().gpus())
+                .extracting(Gpu::condition)
+                .containsExactly(GpuCondition.MIG_DENIED, GpuCondition.WORKING, GpuCondition.WORKING);
+        show(node.remove(2, "memory.total"));
+        assertThat(nvidiaSmi().sample().gpus())
+                .extracting(Gpu::condition)
+                .containsExactly(GpuCondition.MIG_DENIED, GpuCondition.WORKING, GpuCondition.WORKING);
     }
 
     private void show(FakeNode node) throws IOException {

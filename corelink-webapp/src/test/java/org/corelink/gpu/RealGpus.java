@@ -41,6 +41,7 @@ final class RealGpus {
             GpuMetric.SHUTDOWN_TEMPERATURE,
             GpuMetric.REMAPPED_ROWS_CORRECTED,
             GpuMetric.REMAPPED_ROWS_UNCORRECTED,
+            GpuMetric.NUMA_NODE,
             GpuMetric.ENERGY,
             GpuMetric.PCIE_SENT,
             GpuMetric.PCIE_RECEIVED);

@@ -71,4 +71,10 @@ class SharedMemoryTest {
         Gpu known = gpu("GB10", Map.of(GpuMetric.MEMORY_TOTAL, 100, GpuMetric.MEMORY_USED, 7), List.of());
         assertThat(SharedMemory.fill(known, TOTAL, USED)).isEqualTo(known);
     }
+
+    @Test
+    void processesOfUnknownSizeDoNotAddUpToZero() {
+        Gpu gpu = SharedMemory.fill(gpu("GB10", Map.of(), List.of(process(9, null))), TOTAL, USED);
+        assertThat(gpu.reading().memoryUsedMiB()).isNull();
+    }
 }

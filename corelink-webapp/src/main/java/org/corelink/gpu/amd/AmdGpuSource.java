@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuSample;
@@ -57,7 +58,7 @@ public final class AmdGpuSource implements GpuSource {
     public GpuSample sample() {
         cards = find();
         if (!cards.isEmpty()) {
-            processes.sample(last);
+            processes.sample(last, cards.values().stream().map(AmdCard::busId).collect(Collectors.toSet()));
         }
         long now = nanoTime.getAsLong();
         List<Gpu> gpus = new ArrayList<>();

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
@@ -13,6 +14,7 @@ import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuProcess.Owner;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSurroundings;
+import org.corelink.gpu.StuckLoad;
 import org.corelink.gpu.amd.ComputeProcesses.Use;
 import org.corelink.gpu.amd.DrawingProcesses.Client;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +53,10 @@ final class AmdProcesses {
      * Reads them.
      *
      * @param last the GPUs in the sample before
+     * @param cards bus ids of all cards
      */
-    void sample(List<Gpu> last) {
-        computing = compute.list();
+    void sample(List<Gpu> last, Set<String> cards) {
+        computing = compute.list(cards);
         boolean isExplained = last.stream().allMatch(AmdProcesses::isExplained);
         if (untilNextLook-- <= 0 || (wasExplained && !isExplained)) {
             untilNextLook = (isExplained ? SAMPLES_BETWEEN_LOOKS : SAMPLES_WITH_UNKNOWN) - 1;
@@ -66,13 +69,16 @@ final class AmdProcesses {
         wasExplained = isExplained;
     }
 
-    /** Whether its programs use about as much memory as the driver reports. */
+    /** Whether its programs explain the memory use and the load that the driver reports. */
     private static boolean isExplained(Gpu gpu) {
         GpuReading reading = gpu.reading();
         Integer used = reading.memoryUsedMiB();
         Integer total = reading.memoryTotalMiB();
         if (used == null || total == null || reading.processes() == null) {
             return true;
+        }
+        if (reading.processes().isEmpty() && StuckLoad.isFull(reading)) {
+            return false;
         }
         int known = reading.processes().stream()
                 .map(GpuProcess::memoryMiB)
@@ -104,11 +110,19 @@ final class AmdProcesses {
                 processes.values().stream().limit(GpuProcess.MAX_PROCESSES).toList());
     }
 
+    /** A process has a use for each partition of the card that it runs on. */
     private void add(Map<Long, GpuProcess> processes, Stream<Use> uses, String busId, GpuProcess.Type type) {
-        uses.filter(use -> use.busId().equals(busId)).forEach(use -> {
-            Integer memory = use.bytes() == null ? null : GpuMetric.MEMORY_USED.believed(use.bytes() / MIB);
-            processes.put(use.pid(), new GpuProcess(use.pid(), type, memory, owner(use.pid(), type)));
-        });
+        uses.filter(use -> use.busId().equals(busId))
+                .collect(Collectors.groupingBy(Use::pid))
+                .forEach((pid, all) -> {
+                    Integer memory = all.stream()
+                            .map(Use::bytes)
+                            .filter(Objects::nonNull)
+                            .reduce(Long::sum)
+                            .map(bytes -> GpuMetric.MEMORY_USED.believed(bytes / MIB))
+                            .orElse(null);
+                    processes.put(pid, new GpuProcess(pid, type, memory, owner(pid, type)));
+                });
     }
 
     /** The kernel lists programs of ROCm by the process ids of the host. In the process namespace of a container, these belong to others. */

@@ -87,7 +87,7 @@ record AmdReadings(Attributes device, Attributes sensors, String temperature, bo
         put(values, GpuMetric.FAN, fanPercent());
         putErrors(values);
         values.putAll(memory());
-        return new GpuReading(values, throttleReasons(values.get(GpuMetric.UTILIZATION)), null);
+        return new GpuReading(values, throttleReasons(values), null);
     }
 
     /** The driver knows the memory also while the card sleeps. */
@@ -142,9 +142,10 @@ record AmdReadings(Attributes device, Attributes sensors, String temperature, bo
     }
 
     /** The firmware names limits also while nothing runs. */
-    private @Nullable Set<ThrottleReason> throttleReasons(@Nullable Integer utilization) {
+    private @Nullable Set<ThrottleReason> throttleReasons(Map<GpuMetric, Integer> values) {
+        Integer utilization = values.get(GpuMetric.UTILIZATION);
         return utilization != null && utilization == 0
                 ? Set.of(ThrottleReason.IDLE)
-                : firmware(device).throttleReasons();
+                : firmware(device).throttleReasons(sensors, values);
     }
 }

@@ -1,6 +1,7 @@
 package org.corelink.gpu.amd;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.corelink.exec.ProcFiles;
@@ -21,6 +22,15 @@ record Attributes(Path folder) {
             // It has just been removed.
             return new Attributes(link);
         }
+    }
+
+    boolean exists() {
+        return Files.exists(folder);
+    }
+
+    /** Whether an empty listing of the directory really means that it is empty. */
+    boolean isListable() {
+        return Files.isDirectory(folder) && Files.isReadable(folder) && Files.isExecutable(folder);
     }
 
     /** Without surrounding white space; empty if unknown. */

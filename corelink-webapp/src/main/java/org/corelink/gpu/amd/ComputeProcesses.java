@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.exec.ProcFiles;
 import org.jspecify.annotations.Nullable;
@@ -30,19 +31,22 @@ final class ComputeProcesses {
     record Use(long pid, String busId, @Nullable Long bytes) {}
 
     /** The GPUs that each program uses, by its process id. It opens each GPU that it sees, but has queues only on those that it uses. */
-    Map<Long, List<Use>> list() {
+    Map<Long, List<Use>> list(Set<String> cards) {
+        if (new Attributes(kfd).exists() && !new Attributes(kfd.resolve("proc")).isListable()) {
+            // ROCm is available, and any number of processes may be using it.
+            return Map.of(0L, List.of(new Use(0, "", null)));
+        }
         Map<Long, List<Use>> uses = new HashMap<>();
         for (Path process : ProcFiles.processes(kfd.resolve("proc"))) {
             long pid = Long.parseLong(String.valueOf(process.getFileName()));
-            uses.put(pid, uses(pid, process));
+            uses.put(pid, uses(pid, process, cards));
         }
         return uses;
     }
 
-    private List<Use> uses(long pid, Path process) {
-        List<Path> files = ProcFiles.list(process, "*");
-        if (!files.isEmpty() && files.stream().noneMatch(file -> file.endsWith("queues"))) {
-            // An old kernel, which does not list them.
+    private List<Use> uses(long pid, Path process, Set<String> cards) {
+        if (!new Attributes(process.resolve("queues")).isListable() && new Attributes(process).exists()) {
+            // The kernel is too old to list queues, or denies access.
             return List.of(new Use(pid, "", null));
         }
         List<Path> contexts = Stream.concat(Stream.of(process), ProcFiles.list(process, "context_*").stream())
@@ -54,7 +58,7 @@ final class ComputeProcesses {
                         .filter(gpu -> !gpu.isEmpty()
                                 || !ProcFiles.list(queue, "gpuid").isEmpty()))
                 .distinct()
-                .map(gpu -> new Use(pid, busId(gpu), memory(contexts, gpu)))
+                .map(gpu -> new Use(pid, KfdTopology.cardAt(busId(gpu), cards), memory(contexts, gpu)))
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,12 +25,30 @@ public record KfdTopology(Path kfd) {
 
     private static final String PROCESSOR = "0";
 
-    /** The PCI addresses of all entries, in the order in which HIP numbers them. */
-    public List<String> busIds() {
-        return nodes().map(KfdTopology::busIdOf).toList();
+    /** The PCI address of the card of each entry, in the order in which HIP numbers them; empty if it is none of {@code cards}. */
+    public List<String> busIds(Set<String> cards) {
+        return nodes().map(node -> cardAt(busIdOf(node), cards)).toList();
     }
 
-    /** The PCI address of the entry with this number of the kernel; empty if there is none. */
+    /**
+     * The card that a location belongs to; empty if that is unknown. Older kernels put the partition number where the PCI function is, so
+     * such a location matches its card only up to the function.
+     */
+    static String cardAt(String location, Set<String> cards) {
+        if (cards.contains(location)) {
+            return location;
+        }
+        List<String> candidates = cards.stream()
+                .filter(card -> withoutFunction(card).equals(withoutFunction(location)))
+                .toList();
+        return candidates.size() == 1 ? candidates.getFirst() : "";
+    }
+
+    private static String withoutFunction(String busId) {
+        return busId.substring(0, busId.lastIndexOf('.') + 1);
+    }
+
+    /** The location of the entry with this number of the kernel; empty if there is none. */
     Optional<String> busId(String gpu) {
         return nodes().filter(node -> node.text("gpu_id").equals(gpu))
                 .findFirst()

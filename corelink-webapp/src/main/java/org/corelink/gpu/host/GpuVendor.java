@@ -19,11 +19,13 @@ import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuSource;
 import org.corelink.gpu.GpuSurroundings;
+import org.corelink.gpu.StuckLoad;
 import org.corelink.gpu.SysfsPcie;
 import org.corelink.gpu.amd.AmdCommands;
 import org.corelink.gpu.amd.AmdGpuSource;
 import org.corelink.gpu.amd.KfdTopology;
 import org.corelink.gpu.nvml.DriverUpdate;
+import org.corelink.gpu.nvml.JetsonReadings;
 import org.corelink.gpu.nvml.NvidiaCommands;
 import org.corelink.gpu.nvml.NvmlGpuSource;
 import org.corelink.gpu.nvml.UnlistedProcesses;
@@ -111,18 +113,17 @@ public enum GpuVendor {
 
     private static GpuSource nvidia() {
         GpuSurroundings surroundings = GpuSurroundings.ofThisHost("nvidia");
-        return new DriverUpdate(new UnlistedProcesses(
-                new ChosenGpuSource(
-                        List.of(NvmlGpuSource.ofThisHost(surroundings), NvidiaSmiGpuSource.ofThisHost(surroundings))),
-                Path.of("/"),
-                surroundings.owners()));
+        GpuSource driver = new ChosenGpuSource(
+                List.of(NvmlGpuSource.ofThisHost(surroundings), NvidiaSmiGpuSource.ofThisHost(surroundings)));
+        GpuSource complete = new JetsonReadings(driver, Path.of("/sys"));
+        return new DriverUpdate(new UnlistedProcesses(complete, Path.of("/"), surroundings.owners()));
     }
 
     /** The GPUs of this host. */
     public static GpuSource ofThisHost() {
-        return new HostGpus(Arrays.stream(values())
+        return StuckLoad.ofThisHost(new HostGpus(Arrays.stream(values())
                 .map(vendor -> new VendorGpus(vendor.source.get(), () -> vendor.count(SysfsPcie.PCI_DEVICES)))
-                .toList());
+                .toList()));
     }
 
     /** Models of the GPUs of this host if it has none of NVIDIA. They need no driver package. */
@@ -207,7 +208,9 @@ public enum GpuVendor {
 
     /** HIP numbers each partition of a GPU. Without ROCm, nothing else is known than the order of the GPUs. */
     private static Stream<String> hipNumbers(List<Gpu> chosen, List<Gpu> all) {
-        List<String> devices = KfdTopology.OF_HOST.busIds();
+        List<String> devices = KfdTopology.OF_HOST.busIds(all.stream()
+                .map(gpu -> String.valueOf(gpu.inventory().identity().busId()))
+                .collect(Collectors.toSet()));
         return chosen.stream()
                 .flatMapToInt(gpu -> {
                     String busId = gpu.inventory().identity().busId();

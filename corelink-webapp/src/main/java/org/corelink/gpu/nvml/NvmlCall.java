@@ -25,6 +25,7 @@ enum NvmlCall {
     PCI_INFO_OLD(NvmlShape.HP, "nvmlDeviceGetPciInfo_v2", "nvmlDeviceGetPciInfo"),
     MEMORY(NvmlShape.HP, "nvmlDeviceGetMemoryInfo_v2"),
     MEMORY_OLD(NvmlShape.HP, "nvmlDeviceGetMemoryInfo"),
+    NUMA_NODE(NvmlShape.HP, "nvmlDeviceGetNumaNodeId"),
     UTILIZATION(NvmlShape.HP, "nvmlDeviceGetUtilizationRates"),
     ENCODER(NvmlShape.HPP, "nvmlDeviceGetEncoderUtilization"),
     DECODER(NvmlShape.HPP, "nvmlDeviceGetDecoderUtilization"),

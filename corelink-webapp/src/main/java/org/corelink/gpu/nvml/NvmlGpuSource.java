@@ -227,6 +227,9 @@ public final class NvmlGpuSource implements GpuSource {
         xids.listenTo(device, nameOf(inventory));
         GpuReading reading = readings.of(device);
         Gpu gpu = Gpu.of(inventory, reading, reader.faults());
+        if (inventory.mig().isEnabled() && reading.memoryTotalMiB() == null && readings.isMemoryDenied(device)) {
+            gpu = new Gpu(inventory, reading, gpu.condition().withMigDenied());
+        }
         if (reader.faults().isEmpty()) {
             known.put(device, inventory);
         }

@@ -55,14 +55,12 @@ final class NvmlProcesses {
     @Nullable
     List<GpuProcess> of(long device) {
         Map<Long, Use> uses = new TreeMap<>();
-        boolean compute =
-                add(uses, device, GpuProcess.Type.COMPUTE, NvmlCall.COMPUTE_PROCESSES, NvmlCall.COMPUTE_PROCESSES_OLD);
-        boolean graphics = add(
-                uses, device, GpuProcess.Type.GRAPHICS, NvmlCall.GRAPHICS_PROCESSES, NvmlCall.GRAPHICS_PROCESSES_OLD);
-        add(uses, device, GpuProcess.Type.MPS, NvmlCall.MPS_PROCESSES, NvmlCall.MPS_PROCESSES_OLD);
-        if (!compute && !graphics) {
+        if (!add(uses, device, GpuProcess.Type.COMPUTE, NvmlCall.COMPUTE_PROCESSES, NvmlCall.COMPUTE_PROCESSES_OLD)) {
+            // The other lists alone would make a busy GPU look unused.
             return null;
         }
+        add(uses, device, GpuProcess.Type.GRAPHICS, NvmlCall.GRAPHICS_PROCESSES, NvmlCall.GRAPHICS_PROCESSES_OLD);
+        add(uses, device, GpuProcess.Type.MPS, NvmlCall.MPS_PROCESSES, NvmlCall.MPS_PROCESSES_OLD);
         List<GpuProcess> processes = new ArrayList<>();
         uses.forEach((pid, use) -> {
             if (processes.size() < GpuProcess.MAX_PROCESSES) {

@@ -38,6 +38,7 @@ final class NvmlReadings {
     private final NvmlTemperatures temperatures;
     private final RareValues<Map<GpuMetric, Integer>> throughput;
     private final RareValues<NvmlErrors> errors;
+    private final RareValues<OptionalDouble> numaNodes;
     private final NvmlMemory memory;
     private final NvmlProcesses processes;
 
@@ -46,6 +47,7 @@ final class NvmlReadings {
         this.temperatures = new NvmlTemperatures(reader);
         this.throughput = new RareValues<>(SAMPLES_PER_THROUGHPUT, this::throughput);
         this.errors = new RareValues<>(SAMPLES_PER_ERRORS, device -> NvmlErrors.of(reader, device));
+        this.numaNodes = new RareValues<>(NvmlGpuSource.SAMPLES_PER_INVENTORY, this::numaNode);
         this.memory = new NvmlMemory(reader);
         this.processes = new NvmlProcesses(reader, surroundings);
     }
@@ -71,9 +73,15 @@ final class NvmlReadings {
         return new GpuReading(known, throttleReasons(device), processes.of(device));
     }
 
+    /** Whether the driver denies this process access to the memory readings. */
+    boolean isMemoryDenied(long device) {
+        return memory.isDenied(device);
+    }
+
     private void putRare(Map<GpuMetric, Integer> known, long device) {
         known.putAll(temperatures.of(device));
         known.putAll(throughput.of(device));
+        put(known, GpuMetric.NUMA_NODE, numaNodes.of(device));
         NvmlErrors found = errors.of(device);
         known.putAll(found.counters());
         if (found.fault() != null) {
@@ -86,6 +94,14 @@ final class NvmlReadings {
         temperatures.forget();
         throughput.forget();
         errors.forget();
+        numaNodes.forget();
+    }
+
+    /** An error only means that the GPU is not a NUMA node, so it is not a fault. */
+    private OptionalDouble numaNode(long device) {
+        return reader.library().call(NvmlCall.NUMA_NODE, device, reader.cleared()) == NvmlResult.SUCCESS
+                ? reader.numberAt(0)
+                : OptionalDouble.empty();
     }
 
     private Map<GpuMetric, Integer> throughput(long device) {
@@ -157,6 +173,10 @@ final class NvmlReadings {
                         : NONE;
             }
             return reader.succeeded(result) ? amount(USED_2, TOTAL_2) : NONE;
+        }
+
+        boolean isDenied(long device) {
+            return reader.library().call(NvmlCall.MEMORY_OLD, device, reader.cleared()) == NvmlResult.NO_PERMISSION;
         }
 
         private Amount amount(int used, int total) {

@@ -79,6 +79,7 @@ public final class UnlistedProcesses implements GpuSource {
         Integer total = reading.memoryTotalMiB();
         return processes != null
                 && processes.isEmpty()
+                && !reading.isMemoryManagedByKernel()
                 && used != null
                 && total != null
                 && (double) PERCENT * used >= (double) IN_USE_PERCENT * total;

@@ -103,7 +103,10 @@ final class NvidiaSmiGpu {
                 mig(),
                 computeMode(),
                 null);
-        return Gpu.of(inventory, reading, values.faults());
+        Gpu gpu = Gpu.of(inventory, reading, values.faults());
+        return inventory.mig().isEnabled() && values.isDenied("memory.used")
+                ? new Gpu(inventory, reading, gpu.condition().withMigDenied())
+                : gpu;
     }
 
     private @Nullable Integer believed(GpuMetric metric, String column) {

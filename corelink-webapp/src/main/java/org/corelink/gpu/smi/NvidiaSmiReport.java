@@ -5,7 +5,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
@@ -35,9 +38,13 @@ final class NvidiaSmiReport {
         NvidiaSmiTable table = gpuAnswer.table();
         Map<Integer, Gpu> byIndex = new TreeMap<>();
         List<Gpu> unnumbered = new ArrayList<>();
+        boolean isIncomplete = processAnswer != null && isIncomplete(processAnswer.table(), table);
         for (Map<String, String> row : table.rows()) {
             NvidiaSmiGpu gpu = new NvidiaSmiGpu(row);
             List<GpuProcess> processes = processAnswer == null ? null : processes(gpu.uuid(), processAnswer);
+            if (isIncomplete && List.of().equals(processes)) {
+                processes = null;
+            }
             Gpu read = gpu.toGpu(processes, surroundings.pcie().apply(gpu.busId()));
             if (!gpu.isNumbered() || byIndex.putIfAbsent(read.index(), read) != null) {
                 unnumbered.add(read);
@@ -62,6 +69,19 @@ final class NvidiaSmiReport {
             int index = byIndex.containsKey(former) ? free : former;
             byIndex.put(index, gpu.withIndex(index));
         }
+    }
+
+    /** Whether the process table has a line that can't be read or assigned to a GPU. That process could be on any GPU. */
+    private static boolean isIncomplete(NvidiaSmiTable processes, NvidiaSmiTable gpus) {
+        Set<String> uuids = gpus.rows().stream()
+                .map(row -> new NvidiaSmiValues(row).text("uuid"))
+                .filter(Objects::nonNull)
+                .collect(Collectors.toSet());
+        return processes.remarks().stream()
+                        .anyMatch(line -> !line.toLowerCase(Locale.ROOT).startsWith(WARNING))
+                || processes.rows().stream()
+                        .map(NvidiaSmiValues::new)
+                        .anyMatch(process -> process.count("pid") == 0 || !uuids.contains(process.word("gpu_uuid")));
     }
 
     private @Nullable List<GpuProcess> processes(String uuid, NvidiaSmiAnswer answer) {

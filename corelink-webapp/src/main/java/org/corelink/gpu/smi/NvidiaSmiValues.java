@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The values in a row of a table, and the faults that stand where values belong. */
 final class NvidiaSmiValues {
+    private static final String DENIED = "insufficient permissions";
+
     private final Map<String, String> row;
     private final Set<String> faults = new LinkedHashSet<>();
 
@@ -28,6 +30,10 @@ final class NvidiaSmiValues {
     /** What stands there without the brackets of a word; empty if the column was not asked for. */
     String word(String column) {
         return NvidiaSmiWord.of(row.getOrDefault(column, "")).text();
+    }
+
+    boolean isDenied(String column) {
+        return word(column).equalsIgnoreCase(DENIED);
     }
 
     /** The number there. A word that is neither number nor absence is a fault. */
@@ -73,7 +79,7 @@ final class NvidiaSmiValues {
                 "not found",
                 "none",
                 "function not found",
-                "insufficient permissions",
+                DENIED,
                 "requested functionality has been deprecated");
 
         static NvidiaSmiWord of(String cell) {

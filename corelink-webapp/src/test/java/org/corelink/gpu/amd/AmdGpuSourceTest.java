@@ -22,6 +22,8 @@ import org.corelink.gpu.ThrottleReason;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class AmdGpuSourceTest {
     private static final String FIRST = "0000:06:00.0";
@@ -109,13 +111,44 @@ class AmdGpuSourceTest {
     @Test
     void limitsOfTheFirmwareAreReasonsOnlyWhileTheCardWorks() throws IOException {
         assertThat(first().reading().throttleReasons()).isEmpty();
-        host.limits(FIRST, 1L << 36 | 1);
+        host.limits(FIRST, 1L << 36 | 1).set(FIRST, "hwmon/hwmon4/temp2_input", "108000");
         assertThat(first().reading().throttleReasons())
                 .containsExactly(ThrottleReason.POWER_CAP, ThrottleReason.SOFTWARE_THERMAL);
         host.set(FIRST, "gpu_busy_percent", "0");
         assertThat(first().reading().throttleReasons()).containsExactly(ThrottleReason.IDLE);
         host.set(FIRST, "gpu_busy_percent", "50").remove(FIRST, "gpu_metrics");
         assertThat(first().reading().throttleReasons()).isNull();
+    }
+
+    /** The limits are 100 °C at the edge, 110 °C at the hotspot, and 339 W. */
+    @ParameterizedTest
+    @CsvSource({
+        "36, 48, 63, 140,",
+        "36, 98, 63, 140,",
+        "36, 70, 109, 140, SOFTWARE_THERMAL",
+        "35, 70, 109, 140,",
+        "35, 99, 100, 140, SOFTWARE_THERMAL",
+        "34, 48, 63, 140,",
+        "38, 48, 63, 140,",
+        "38, 80, 104, 140, SOFTWARE_THERMAL",
+        "44, 48, 63, 140, HARDWARE_THERMAL",
+        "0, 48, 63, 140,",
+        "16, 48, 63, 140,",
+        "0, 48, 63, 335, POWER_CAP"
+    })
+    void flagCountsOnlyIfTheReadingsAgree(int bit, int edge, int hotspot, int watts, ThrottleReason expected)
+            throws IOException {
+        host.limits(FIRST, 1L << bit)
+                .set(FIRST, "hwmon/hwmon4/temp1_input", edge + "000")
+                .set(FIRST, "hwmon/hwmon4/temp2_input", hotspot + "000")
+                .set(FIRST, "hwmon/hwmon4/power1_average", watts + "000000");
+        assertThat(first().reading().throttleReasons()).isEqualTo(expected == null ? Set.of() : Set.of(expected));
+    }
+
+    @Test
+    void heatFlagCountsIfNoSensorCanContradictIt() throws IOException {
+        host.limits(FIRST, 1L << 36).remove(FIRST, "hwmon/hwmon4/temp1_crit", "hwmon/hwmon4/temp2_crit");
+        assertThat(first().reading().throttleReasons()).containsExactly(ThrottleReason.SOFTWARE_THERMAL);
     }
 
     @Test

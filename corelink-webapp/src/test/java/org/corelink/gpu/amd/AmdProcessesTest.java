@@ -7,12 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.corelink.gpu.FreeGpu;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two idle cards, and a program of ROCm on the first one. */
 class AmdProcessesTest {
@@ -74,6 +77,37 @@ class AmdProcessesTest {
         Files.delete(host.computing(PROGRAM, "queues/0"));
         assertThat(programs()).as("no queue").containsExactly(List.of(), List.of());
         Files.delete(host.computing(PROGRAM, "queues"));
+        assertUnknown();
+    }
+
+    /** Recent kernels keep the partition number in the highest bits of the location, older ones in the lowest. */
+    @ParameterizedTest
+    @ValueSource(ints = {28, 0})
+    void processOnPartitionsBelongsToTheirCard(int shift) {
+        host.partition(77, 21, "location_id " + (10 << 8 | 1 << shift));
+        host.partition(77, 22, "location_id " + (10 << 8 | 7 << shift));
+        assertThat(programs()).containsExactly(List.of(PROGRAM), List.of(77L));
+        assertThat(host.open().sample().gpus().getLast().reading().processes())
+                .extracting(GpuProcess::memoryMiB)
+                .containsExactly(2_048);
+        String first = "00000000:06:00.0";
+        String second = "00000000:0A:00.0";
+        assertThat(new KfdTopology(folder.resolve("sys/class/kfd/kfd")).busIds(Set.of(first, second)))
+                .as("the numbers of HIP")
+                .containsExactly(first, second, second, second);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"location_id 30464", "location_id 2560\ndomain 1", "simd_count 192", ""})
+    void processThatMatchesNoCardCouldBeOnAny(String properties) {
+        host.partition(77, 21, properties);
+        assertUnknown();
+    }
+
+    @Test
+    void missingProcessListIsNotAnEmptyOne() throws IOException {
+        Path list = folder.resolve("sys/class/kfd/kfd/proc");
+        Files.move(list, list.resolveSibling("hidden"));
         assertUnknown();
     }
 

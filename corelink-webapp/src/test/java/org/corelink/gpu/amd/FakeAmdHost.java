@@ -158,6 +158,14 @@ final class FakeAmdHost {
         return write(kfd.resolve("proc/" + pid + "/queues/0/gpuid"), bus * 1_000 + "\n");
     }
 
+    /** One more entry in the topology of ROCm, with a queue of this process and 1 GiB of its memory. */
+    FakeAmdHost partition(long pid, int id, String properties) {
+        Path node = sys.resolve("class/kfd/kfd/topology/nodes/" + id);
+        write(node.resolve("gpu_id"), id + "\n").write(node.resolve("properties"), properties + "\n");
+        write(computing(pid, "vram_" + id), (1 << 30) + "\n");
+        return write(computing(pid, "queues/" + id + "/gpuid"), id + "\n");
+    }
+
     /** A program that has the device of a GPU open, twice. */
     FakeAmdHost draw(long pid, String slot, long kib) throws IOException {
         Path process = proc.resolve(Long.toString(pid));

@@ -340,6 +340,25 @@ class NvmlGpuSourceTest {
                 .startsWith(9_301L);
     }
 
+    @Test
+    void memoryThatLinuxManagesHasANumaNode() throws IOException {
+        nvml.show(node.set(0, "numa", 1).set(1, "numa", -1).set(2, "numa", "!2"));
+        GpuSample sample = open().sample();
+        assertThat(sample.gpus())
+                .extracting(gpu -> gpu.reading().isMemoryManagedByKernel())
+                .containsExactly(true, false, false);
+        assertThat(sample.problem()).isNull();
+    }
+
+    @Test
+    void processesAreUnknownWithoutTheComputeList() throws IOException {
+        nvml.show(node.set(0, "processes.C", "!4").set(1, "processes.C", "!999").set(2, "processes.G", "!4"));
+        List<Gpu> gpus = open().sample().gpus();
+        assertThat(gpus.get(0).reading().processes()).isNull();
+        assertThat(gpus.get(1).reading().processes()).isNull();
+        assertThat(gpus.get(2).reading().processes()).hasSize(1);
+    }
+
     private GpuSource open() {
         return nvml.open(NOTHING_ELSE);
     }

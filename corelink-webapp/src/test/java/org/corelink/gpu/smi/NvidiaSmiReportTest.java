@@ -72,6 +72,21 @@ class NvidiaSmiReportTest {
                 .containsExactly(tuple(17L, null, null), tuple(906L, 21_482, "python3, -c, x"));
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        GPU-00000000-0000-4000-8000-0123456789ab, [N/A], [N/A], [Insufficient Permissions] | false
+        [N/A], 906, 21482, python3                                                         | false
+        MIG-00000000-0000-4000-8000-000000000001, 906, 21482, python3                      | false
+        GPU-00000000-0000-4000-8000-0123456789ab, 906                                      | false
+        WARNING: infoROM is corrupted at gpu 0000:00:06.0                                  | true
+        """)
+    void unreadableProcessLineIsNotAnEmptyList(String line, boolean isKnown) {
+        NvidiaSmiTable processes = NvidiaSmiTable.parse(NvidiaSmiQuery.PROCESSES.columns(), line);
+        GpuSample sample = new NvidiaSmiReport(new KnownCards(), GpuSurroundings.unknown())
+                .toSample(answer(0, H100, ""), new NvidiaSmiAnswer(0, processes, ""));
+        assertThat(sample.gpus().getFirst().reading().processes()).isEqualTo(isKnown ? List.of() : null);
+    }
+
     @Test
     void aCardThatCannotBeAskedKeepsItsPlaceAndHidesNoOther() {
         NvidiaSmiReport report = new NvidiaSmiReport(new KnownCards(), GpuSurroundings.unknown());

@@ -133,6 +133,9 @@ public final class DataCentreNode {
         values.remove(GpuMetric.XID_COUNT);
         values.remove(GpuMetric.RECOVERY_ACTION);
         values.remove(GpuMetric.UNLISTED_PROCESSES);
+        values.remove(GpuMetric.NUMA_NODE);
+        values.remove(GpuMetric.STUCK_MINUTES);
+        values.remove(GpuMetric.ASLEEP);
         values.remove(GpuMetric.HOST_MEMORY_USED);
         values.put(GpuMetric.PCIE_SENT, 41_234 + index);
         values.put(GpuMetric.PCIE_RECEIVED, 1_312_456 + index);
