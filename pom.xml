@@ -37,8 +37,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Surefire's late @{argLine}; other plug-ins may append. -->
     <argLine/>
-    <!-- Tests with these tags do not run: "release" needs ./verify with its option "all", "slow" needs "full". -->
-    <excluded.groups>release,slow</excluded.groups>
+    <!-- Tests with these tags do not run: "release" needs ./verify with its option "all", "slow" needs "full", "real" needs "real". -->
+    <excluded.groups>release,slow,real</excluded.groups>
     <!-- The JVM that runs the tests, in place of the toolchain's: ./verify gives one that runs them in a sandbox. -->
     <test.jvm/>
     <!-- The same for the benchmarks that ./verify runs. -->

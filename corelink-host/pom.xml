@@ -79,6 +79,13 @@
       <version>${palantir-java-format.version}</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <!-- Tests with real programs read JSON responses. The formatter needs this version anyway. -->
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>2.21.1</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

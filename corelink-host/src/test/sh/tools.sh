@@ -74,14 +74,6 @@ need_deployment_tools() {
     [[ -d /usr/lib/python3/dist-packages/apt ]] || install_packages "What Ansible needs for packages" python3-apt
 }
 
-# For SlurmIT. Debian's scripts would name the programs.
-need_slurm() {
-    local folder=corelink-webapp/target/slurm program
-    [[ ! -e $ROOT/$folder/usr/sbin/slurmd ]] || return 0
-    unpack "$folder" munge libmunge2 libhwloc15 libnuma1 slurm-client slurm-wlm-basic-plugins slurmctld slurmd
-    for program in slurmctld slurmd slurmstepd; do ln -sf "$program-wlm" "$ROOT/$folder/usr/sbin/$program"; done
-}
-
 # The accessibility checks for PagesIT.
 need_axe() {
     local folder=$ROOT/corelink-webapp/target/axe version=4.14.1

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -11,7 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import org.corelink.host.real.BootedHost;
 import org.corelink.host.release.DocumentedCommands;
 import org.corelink.host.release.Shell;
 import org.junit.jupiter.api.AfterEach;
@@ -25,22 +26,23 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1_800)
 class AnsibleIT {
     private static final String RELEASE = System.getProperty("corelink.release", "");
-    private static final Path BOOT = Path.of(System.getProperty("corelink.sources"), "corelink-host/src/test/sh/boot");
 
-    /** In place of ssh: the last two arguments are the process of the host, and the command. */
+    /** In place of ssh: the last two arguments are the name of the host, and the command. */
     private static final String SSH = """
         #!/bin/bash
-        exec nsenter --target "${*: -2:1}" --all --root --wd env -i HOME=/root PATH=/usr/sbin:/usr/bin:/sbin:/bin sh -c "cd; ${*: -1}"
-        """;
+        exec %s/corelink-host/src/test/sh/boot --run "${0%%/*}/${*: -2:1}" sh -c "cd; ${*: -1}"
+        """.formatted(System.getProperty("corelink.sources"));
 
-    private final Map<String, Process> hosts = new LinkedHashMap<>();
+    private final Map<String, BootedHost> hosts = new LinkedHashMap<>();
 
     @TempDir
     private Path folder;
 
     @AfterEach
-    void end() {
-        hosts.values().forEach(host -> host.destroyForcibly().onExit().join());
+    void end() throws IOException {
+        for (BootedHost host : hosts.values()) {
+            host.close();
+        }
     }
 
     @Test
@@ -85,24 +87,10 @@ class AnsibleIT {
     }
 
     private void boot(LanOfNodes lan, String name) throws Exception {
-        Path files = Files.createDirectory(folder.resolve(name));
-        Path shared = Files.createDirectories(folder.resolve("shared"));
-        Process host = new ProcessBuilder(BOOT.toString(), files.toString(), shared.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+        BootedHost host = new BootedHost(folder.resolve(name), Files.createDirectories(folder.resolve("shared")));
         hosts.put(name, host);
-        assertThat(host.inputReader().readLine()).isEqualTo("ready");
-        lan.attach(name, hosts.size(), systemd(name));
-        Files.writeString(
-                folder.resolve("inventory"), name + " ansible_host=" + systemd(name) + "\n", StandardOpenOption.APPEND);
-    }
-
-    private long systemd(String name) {
-        return Objects.requireNonNull(hosts.get(name))
-                .children()
-                .findFirst()
-                .orElseThrow()
-                .pid();
+        lan.attach(name, hosts.size(), host.pid());
+        Files.writeString(folder.resolve("inventory"), name + "\n", StandardOpenOption.APPEND);
     }
 
     private String play() throws Exception {
@@ -131,6 +119,6 @@ class AnsibleIT {
     }
 
     private String on(String name, String script) throws Exception {
-        return Shell.run(folder.resolve("ssh").toString(), Long.toString(systemd(name)), script);
+        return Shell.run(folder.resolve("ssh").toString(), name, script);
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * Nodes that are network namespaces on one bridge, which is in a namespace too, with a cable to the test. Needs root and
  * the command {@code ip}. Everything is named by this process, and goes when it is closed.
  */
-final class LanOfNodes implements AutoCloseable {
+public final class LanOfNodes implements AutoCloseable {
     private static final long PID = ProcessHandle.current().pid();
 
     /** By its name a CoreLink that runs on this node leaves it alone. */
@@ -22,7 +22,8 @@ final class LanOfNodes implements AutoCloseable {
     private final String subnet = "10.78." + PID % 256;
     private final List<String> namespaces = new ArrayList<>();
 
-    LanOfNodes() throws IOException {
+    /** Creates the bridge, and the cable to the test. */
+    public LanOfNodes() throws IOException {
         add(BRIDGE);
         ip("-n", BRIDGE, "link", "add", "bridge", "type", "bridge", "mcast_snooping", "0");
         ip("-n", BRIDGE, "link", "set", "bridge", "up");
@@ -39,7 +40,7 @@ final class LanOfNodes implements AutoCloseable {
     }
 
     /** The same for a node that has a network namespace already, that of {@code process}. */
-    String attach(String name, int number, long process) throws IOException {
+    public String attach(String name, int number, long process) throws IOException {
         ip("netns", "attach", namespace(name), Long.toString(process));
         namespaces.add(namespace(name));
         return connect(name, number);

@@ -1,15 +1,12 @@
 package org.corelink.host.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import org.corelink.host.real.BootedHost;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,29 +43,16 @@ class ServiceIT {
     @TempDir
     private Path folder;
 
-    private Process host;
-
-    @BeforeAll
-    static void requireCgroups() throws IOException {
-        assumeTrue(
-                Files.readString(Path.of("/proc/filesystems")).contains("\tcgroup\n"),
-                "the kernel has no cgroups of version 1, which systemd needs here");
-    }
+    private BootedHost host;
 
     @BeforeEach
     void boot() throws IOException {
-        host = new ProcessBuilder(
-                        SOURCES.resolve("corelink-host/src/test/sh/boot").toString(),
-                        folder.toString(),
-                        System.getProperty("corelink.image"))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        assertThat(host.inputReader().readLine()).isEqualTo("ready");
+        host = new BootedHost(folder.resolve("ws1"), Path.of(System.getProperty("corelink.image")));
     }
 
     @AfterEach
-    void end() {
-        host.destroyForcibly().onExit().join();
+    void end() throws IOException {
+        host.close();
     }
 
     /** Root's files of a user who has run sudo would be refused by the console. */
@@ -92,10 +76,6 @@ class ServiceIT {
 
     /** Runs a script as root, in the home of anna: its output, then its exit code. */
     private String run(String script) throws Exception {
-        String system = Long.toString(host.children().findFirst().orElseThrow().pid());
-        List<String> command = new ArrayList<>(List.of("nsenter", "--target", system, "--all", "--root", "--wd"));
-        command.addAll(List.of("env", "-i", "HOME=/home/anna", "PATH=/usr/sbin:/usr/bin:/sbin:/bin"));
-        command.addAll(List.of("bash", "-ec", script));
-        return Shell.run(command);
+        return Shell.run(host.command("env", "HOME=/home/anna", "bash", "-ec", script));
     }
 }
