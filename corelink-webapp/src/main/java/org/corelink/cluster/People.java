@@ -45,6 +45,7 @@ public record People(List<Person> people, int nodes, int publishing, List<NodeVi
      * @param usage GPU time on all nodes; null if no node publishes it
      * @param isOutdated whether {@code usage} includes the last values of a node that is gone
      * @param nodes with processes of the user, now or in the last 7 days
+     * @param guessedGpus on how many of the {@code gpus} the user of all those processes is only a guess
      */
     public record Person(
             String name,
@@ -52,7 +53,8 @@ public record People(List<Person> people, int nodes, int publishing, List<NodeVi
             @Nullable Long memoryMiB,
             @Nullable UserUsage usage,
             boolean isOutdated,
-            List<NodeView> nodes) {
+            List<NodeView> nodes,
+            int guessedGpus) {
         public Person {
             nodes = List.copyOf(nodes);
         }
@@ -105,6 +107,7 @@ public record People(List<Person> people, int nodes, int publishing, List<NodeVi
         private final String name;
         private final List<NodeView> nodes = new ArrayList<>();
         private int gpus;
+        private int guessedGpus;
         private @Nullable Long memoryMiB;
         private @Nullable UserUsage usage;
         private boolean isOutdated;
@@ -121,20 +124,24 @@ public record People(List<Person> people, int nodes, int publishing, List<NodeVi
 
         private void add(Row row) {
             gpus++;
+            boolean isCertain = false;
             for (GpuProcess process : Objects.requireNonNull(row.reading().processes())) {
                 Integer memory = process.memoryMiB();
                 String user = process.owner().user();
-                if (user != null && name.equals(Pods.account(user)) && memory != null) {
+                boolean isOwn = user != null && name.equals(Pods.account(user));
+                isCertain |= isOwn && !process.owner().isGuess();
+                if (isOwn && memory != null) {
                     memoryMiB = memory + (memoryMiB == null ? 0 : memoryMiB);
                 }
             }
+            guessedGpus += isCertain ? 0 : 1;
             if (nodes.isEmpty() || !nodes.getLast().id().equals(row.node().id())) {
                 nodes.add(row.node());
             }
         }
 
         private Person person() {
-            return new Person(name, gpus, memoryMiB, usage, isOutdated, nodes);
+            return new Person(name, gpus, memoryMiB, usage, isOutdated, nodes, guessedGpus);
         }
     }
 }

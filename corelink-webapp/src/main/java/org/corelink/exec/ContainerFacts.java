@@ -1,7 +1,6 @@
 package org.corelink.exec;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.corelink.shared.JsonObject;
 
@@ -11,11 +10,21 @@ import org.corelink.shared.JsonObject;
  * @param json as the command prints it with {@link #FORMAT}
  */
 record ContainerFacts(JsonObject json) {
-    /** Leaves out what may be secret, but for the variables. */
-    static final String FORMAT =
-            "{\"name\":{{json .Name}},\"image\":{{json .Config.Image}},\"created\":{{json .Created}},\"user\":{{json"
-                    + " .Config.User}},\"labels\":{{json .Config.Labels}},\"environment\":{{json"
-                    + " .Config.Env}},\"mounts\":{{json .Mounts}}}";
+    /** The variables and the command can contain secrets, so the result is never logged. */
+    static final String FORMAT = "{"
+            + String.join(
+                    ",",
+                    "\"name\":{{json .Name}}",
+                    "\"image\":{{json .Config.Image}}",
+                    "\"imageId\":{{json .Image}}",
+                    "\"created\":{{json .Created}}",
+                    "\"user\":{{json .Config.User}}",
+                    "\"attached\":[{{json .Config.AttachStdin}},{{json .Config.AttachStdout}},{{json .Config.AttachStderr}}]",
+                    "\"command\":{{json .Config.Cmd}}",
+                    "\"labels\":{{json .Config.Labels}}",
+                    "\"environment\":{{json .Config.Env}}",
+                    "\"mounts\":{{json .Mounts}}")
+            + "}";
 
     /** Docker Compose, Docker Swarm and editors. */
     private static final List<String> PROJECTS = List.of("com.docker.compose.project", "com.docker.swarm.service.name");
@@ -24,13 +33,6 @@ record ContainerFacts(JsonObject json) {
             List.of("com.docker.compose.project.working_dir", "devcontainer.local_folder");
 
     private static final String HUB_USER = "JUPYTERHUB_USER=";
-
-    static final ContainerFacts NONE = new ContainerFacts(new JsonObject(Map.of()));
-
-    /** @throws IllegalArgumentException if it is something else */
-    static ContainerFacts parse(String output) {
-        return new ContainerFacts(JsonObject.read(output));
-    }
 
     Optional<String> label(String key) {
         return json.object("labels").text(key).map(String::strip).filter(value -> !value.isEmpty());
@@ -41,8 +43,31 @@ record ContainerFacts(JsonObject json) {
         return PROJECTS.stream()
                 .flatMap(project -> label(project).stream())
                 .findFirst()
-                .or(() -> json.text("name").map(name -> name.replaceFirst("^/", "")))
+                .or(() -> Optional.of(ownName()))
                 .filter(name -> !name.isEmpty());
+    }
+
+    String ownName() {
+        return json.text("name").orElse("").replaceFirst("^/", "");
+    }
+
+    /** Unlike the name of the image, it still refers to the same image after a new build or pull. */
+    String imageId() {
+        return json.text("imageId").orElseGet(this::image);
+    }
+
+    /** Whether its client asked for its input or output, as {@code docker run} does without {@code --detach}. */
+    boolean isAttached() {
+        return json.list("attached", Boolean.class).contains(true);
+    }
+
+    List<String> command() {
+        return json.list("command", String.class);
+    }
+
+    /** Its variables, each as {@code NAME=VALUE}. */
+    List<String> environment() {
+        return json.list("environment", String.class);
     }
 
     String image() {
@@ -61,7 +86,7 @@ record ContainerFacts(JsonObject json) {
 
     /** For whom JupyterHub has started it. */
     Optional<String> hubUser() {
-        return json.list("environment", String.class).stream()
+        return environment().stream()
                 .filter(variable -> variable.startsWith(HUB_USER))
                 .map(variable -> variable.substring(HUB_USER.length()).strip())
                 .filter(user -> !user.isEmpty())

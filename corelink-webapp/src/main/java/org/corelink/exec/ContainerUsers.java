@@ -1,5 +1,9 @@
 package org.corelink.exec;
 
+import java.util.stream.Stream;
+import java.time.Instant;
+import org.corelink.files.ForeignFile;
+import org.corelink.shared.JsonObject;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -15,7 +19,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.ContainerUser.Evidence;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.files.BlockingThreads;
 
 /**
@@ -64,14 +68,16 @@ public final class ContainerUsers {
      * @param user empty while it is unknown
      * @param asked when
      */
-    private record Answer(Optional<ContainerUser> user, long asked) {
+    private record Answer(Optional<ProcessUser> user, long asked) {
         boolean isDue(long now) {
             return user.isEmpty() && now - asked >= UNTIL_ASKED_AGAIN.toNanos();
         }
     }
 
     /** A way to find the user. */
-    private record Rule(Evidence evidence, Finder finder) {}
+    private interface Rule {
+        Optional<ProcessUser> find() throws InterruptedException, TimeoutException;
+    }
 
     private interface Finder {
         Optional<String> find() throws InterruptedException, TimeoutException;
@@ -98,7 +104,7 @@ public final class ContainerUsers {
      *
      * @param process its folder in {@code /proc}
      */
-    public Optional<ContainerUser> of(ProcessContainer container, Path process) {
+    public Optional<ProcessUser> of(ProcessContainer container, Path process) {
         if (known.size() >= MOST) {
             known.clear();
         }
@@ -127,68 +133,123 @@ public final class ContainerUsers {
         }
     }
 
-    private ContainerUser find(Question question, Path process) throws InterruptedException, TimeoutException {
+    private ProcessUser find(Question question, Path process) throws InterruptedException, TimeoutException {
         ProcessContainer container = question.container;
         long uid = question.uid;
-        Optional<ContainerUser> byKernel = first(List.of(
-                new Rule(Evidence.POD, () -> pods.of(process)),
-                new Rule(Evidence.STARTED, () -> ProcessAccount.ofEngine(container, process))));
+        Optional<ProcessUser> byKernel = first(
+                rule(Evidence.POD, () -> pods.of(process)),
+                rule(Evidence.ROOTLESS_ENGINE, () -> ProcessAccount.ofEngine(container, process)));
         if (byKernel.isPresent()) {
             return byKernel.get();
         }
         if (container.isMachine()) {
-            return first(List.of(
-                            new Rule(Evidence.STARTED, () -> ofProject(container.id())),
-                            new Rule(
-                                    Evidence.STARTED,
-                                    () -> IdMap.of(process).isGiven(uid) ? account(uid) : Optional.empty())))
-                    .orElseGet(() -> unknown(container.id()));
+            return first(
+                            rule(Evidence.MACHINE_NAME, () -> ofProject(container.id())),
+                            rule(
+                                    Evidence.CHOSEN_UID,
+                                    () -> IdMap.of(process).isGiven(uid) ? account(uid) : Optional.empty()))
+                    .orElseGet(() -> unknown(container.id(), Evidence.NAME));
         }
-        ContainerFacts facts = inspect(container);
-        return first(List.of(
-                        new Rule(Evidence.LABEL, () -> labelled(container, facts)),
-                        new Rule(Evidence.JUPYTERHUB, () -> facts.hubUser().map(JupyterHub::user)),
-                        new Rule(
-                                Evidence.STARTED,
-                                () -> container.program().equals(DOCKER) ? client(facts) : login(process)),
-                        new Rule(
-                                Evidence.STARTED,
-                                () -> isChosen(container, facts, uid) ? account(uid) : Optional.empty()),
-                        new Rule(Evidence.STARTED, () -> owner(facts.startedIn(), NO_LOGIN)),
-                        new Rule(Evidence.MOUNTED, () -> owner(facts.mounted(), uid))))
-                .orElseGet(() -> unknown(facts.name().orElse(container.id())));
+        Optional<ContainerFacts> facts = inspect(container);
+        return facts.isPresent() ? withEngine(question, process, facts.get()) : withoutEngine(container, process);
     }
 
-    private static Optional<ContainerUser> first(List<Rule> rules) throws InterruptedException, TimeoutException {
+    private ProcessUser withEngine(Question question, Path process, ContainerFacts facts)
+            throws InterruptedException, TimeoutException {
+        ProcessContainer container = question.container;
+        long uid = question.uid;
+        Optional<String> label = labelled(container, facts);
+        return first(
+                        rule(
+                                Evidence.LABEL,
+                                () -> label.isPresent() && isOwnLabel(container, facts) ? label : Optional.empty()),
+                        () -> facts.hubUser().map(JupyterHub::user),
+                        container.program().equals(DOCKER)
+                                ? rule(Evidence.DOCKER_CLIENT, () -> client(facts, process))
+                                : rule(Evidence.LOGIN, () -> login(process)),
+                        rule(
+                                Evidence.CHOSEN_UID,
+                                () -> isChosen(container, facts, uid) ? account(uid) : Optional.empty()),
+                        rule(Evidence.PROJECT_DIRECTORY, () -> owner(facts.startedIn(), NO_LOGIN)),
+                        rule(Evidence.MOUNTED, () -> owner(facts.mounted(), uid)),
+                        rule(Evidence.IMAGE_LABEL, () -> label))
+                .orElseGet(() -> unknown(facts.name().orElse(container.id()), Evidence.NAME));
+    }
+
+    /** CoreLink runs in a container itself, or as a user who may not use the engine. */
+    private ProcessUser withoutEngine(ProcessContainer container, Path process)
+            throws InterruptedException, TimeoutException {
+        return first(
+                        rule(
+                                Evidence.LOGIN,
+                                () -> container.program().equals(DOCKER) ? Optional.empty() : login(process)),
+                        rule(
+                                Evidence.MOUNTED,
+                                () -> MountedHomes.owner(
+                                        ProcFiles.read(process.resolve("mountinfo")),
+                                        ProcFiles.read(process.resolveSibling("1/mountinfo")),
+                                        ForeignFile.readOrEmpty(PasswdFile.PATH))))
+                .orElseGet(() -> unknown(container.id(), Evidence.ID));
+    }
+
+    private static Rule rule(Evidence evidence, Finder finder) {
+        return () -> finder.find().map(name -> new ProcessUser(name, evidence));
+    }
+
+    private static Optional<ProcessUser> first(Rule... rules) throws InterruptedException, TimeoutException {
         for (Rule rule : rules) {
-            Optional<String> user = rule.finder.find();
+            Optional<ProcessUser> user = rule.find();
             if (user.isPresent()) {
-                return user.map(name -> new ContainerUser(name, rule.evidence));
+                return user;
             }
         }
         return Optional.empty();
     }
 
-    private static ContainerUser unknown(String container) {
-        return new ContainerUser(UserName.ofContainer(container), Evidence.NAME);
+    private static ProcessUser unknown(String container, Evidence evidence) {
+        return new ProcessUser(UserName.ofContainer(container), evidence);
     }
 
-    /** @throws TimeoutException if the engine does not answer */
-    private ContainerFacts inspect(ProcessContainer container) throws InterruptedException, TimeoutException {
-        ProgramResult result = runner.run(Command.of(
-                container.program(), "inspect", "--type=container", "--format", ContainerFacts.FORMAT, container.id()));
+    /**
+     * Empty if the engine can't be asked, or doesn't know the container.
+     *
+     * @throws TimeoutException if the engine does not answer
+     */
+    private Optional<ContainerFacts> inspect(ProcessContainer container) throws InterruptedException, TimeoutException {
+        return query(container, "inspect", "--type=container", "--format", ContainerFacts.FORMAT, container.id())
+                .map(ContainerFacts::new);
+    }
+
+    /** The settings that a container inherits from its image; empty if they can't be read. */
+    private Optional<JsonObject> imageConfig(ProcessContainer container, ContainerFacts facts)
+            throws InterruptedException, TimeoutException {
+        return query(container, "image", "inspect", "--format", "{{json .Config}}", facts.imageId());
+    }
+
+    private Optional<JsonObject> query(ProcessContainer container, String... arguments)
+            throws InterruptedException, TimeoutException {
+        ProgramResult result = runner.run(Command.of(Stream.concat(Stream.of(container.program()), Stream.of(arguments))
+                .toArray(String[]::new)));
         if (result instanceof ProgramResult.TimedOut
                 || (!result.isSuccess() && result.failure().contains(NO_ENGINE))) {
             throw new TimeoutException(result.failure());
         }
         try {
-            // In the container of CoreLink, there is no such program.
-            return result.isSuccess() ? ContainerFacts.parse(result.text()) : ContainerFacts.NONE;
+            return result.isSuccess() ? Optional.of(JsonObject.read(result.text())) : Optional.empty();
         } catch (IllegalArgumentException e) {
             // The message could have a secret of the container.
             LOG.log(System.Logger.Level.WARNING, "{0} describes containers in an unknown form", container.program());
-            return ContainerFacts.NONE;
+            return Optional.empty();
         }
+    }
+
+    /** A container inherits the labels of its image, and {@code docker commit} copies those of a container to the image. */
+    private boolean isOwnLabel(ProcessContainer container, ContainerFacts facts)
+            throws InterruptedException, TimeoutException {
+        return imageConfig(container, facts)
+                .filter(image ->
+                        !image.object("Labels").text(LABEL).map(String::strip).equals(facts.label(LABEL)))
+                .isPresent();
     }
 
     private static Optional<String> labelled(ProcessContainer container, ContainerFacts facts) {
@@ -205,14 +266,17 @@ public final class ContainerUsers {
         return name;
     }
 
-    private Optional<String> client(ContainerFacts facts) throws InterruptedException, TimeoutException {
-        Set<String> users = new HashSet<>();
-        for (ProcessHandle process : DockerClients.of(facts).toList()) {
-            Path folder = ProcFiles.PROC.resolve(Long.toString(process.pid()));
-            Optional<String> login = login(folder);
-            (login.isPresent() ? login : owner(List.of(folder.toString()), NO_LOGIN)).ifPresent(users::add);
+    /** The person whose {@code docker run} matches the container; empty if one of anybody else matches too, also one of root. */
+    private Optional<String> client(ContainerFacts facts, Path process) throws InterruptedException, TimeoutException {
+        Set<Optional<String>> users = new HashSet<>();
+        DockerClients clients =
+                new DockerClients(process.resolveSibling(""), Instant.now().minus(Uptime.now()));
+        for (Path client : clients.of(facts)) {
+            // After sudo or su to root, only the login names the person.
+            Optional<String> account = owner(List.of(client.toString()), NO_LOGIN);
+            users.add(account.isPresent() ? account : login(client));
         }
-        return users.size() == 1 ? users.stream().findFirst() : Optional.empty();
+        return users.size() == 1 ? users.iterator().next() : Optional.empty();
     }
 
     /** The person who has signed in and started the process. Containers of Docker are started by its service. */
@@ -237,13 +301,12 @@ public final class ContainerUsers {
     }
 
     /** Whether somebody has chosen the user id for this container, as by {@code docker run --user $(id -u)}, and not the image. */
-    private boolean isChosen(ProcessContainer container, ContainerFacts facts, long uid) throws InterruptedException {
+    private boolean isChosen(ProcessContainer container, ContainerFacts facts, long uid)
+            throws InterruptedException, TimeoutException {
         return facts.user().split(":", 2)[0].equals(Long.toString(uid))
-                && runner.run(Command.of(
-                                container.program(), "image", "inspect", "--format", "{{.Config.User}}", facts.image()))
-                        instanceof ProgramResult.Ended image
-                && image.isSuccess()
-                && !image.text().equals(facts.user());
+                && imageConfig(container, facts)
+                        .filter(image -> !image.text("User").orElse("").equals(facts.user()))
+                        .isPresent();
     }
 
     /** Whether a user id can belong to a person, and not to the system. */

@@ -1,39 +1,58 @@
 package org.corelink.exec;
 
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 
-/** Finds the {@code docker run} that has started a container. It runs as long as the container, unless that is detached. */
-final class DockerClients {
-    /** Docker creates a container so soon after the start of {@code docker run}, unless it has to load the image. */
-    private static final Duration SOON = Duration.ofSeconds(10);
+/**
+ * Finds the {@code docker run} that may have started a container. It runs as long as the container, unless that is detached.
+ *
+ * @param proc the directory {@code /proc}
+ * @param boot when the host started
+ */
+record DockerClients(Path proc, Instant boot) {
+    /** Docker creates a container this soon after the start of {@code docker run}, unless it has to pull the image. */
+    private static final Duration MAX_DELAY = Duration.ofSeconds(10);
+
+    /** The kernel gives the uptime and the start of a process in hundredths of a second. */
+    private static final Duration ROUNDING = Duration.ofMillis(30);
 
     private static final System.Logger LOG = System.getLogger(DockerClients.class.getName());
 
-    private DockerClients() {}
-
-    /** All that can be the one. */
-    static Stream<ProcessHandle> of(ContainerFacts container) {
-        return ProcessHandle.allProcesses().filter(process -> isClient(process.info(), container));
+    /** The directories in {@code /proc} of all that can be the one. */
+    List<Path> of(ContainerFacts container) {
+        try {
+            Instant created = Instant.parse(container.created());
+            return ProcFiles.processes(proc).stream()
+                    .filter(process -> command(process)
+                            .filter(run -> run.matches(container) && startedInTime(process, run, created))
+                            .isPresent())
+                    .toList();
+        } catch (DateTimeException e) {
+            LOG.log(System.Logger.Level.DEBUG, "the creation of a container is unknown", e);
+            return List.of();
+        }
     }
 
-    private static boolean isClient(ProcessHandle.Info process, ContainerFacts container) {
-        List<String> arguments = List.of(process.arguments().orElse(new String[0]));
-        if (!process.command().orElse("").endsWith("/docker")
-                || !arguments.contains("run")
-                || !arguments.contains(container.image())) {
-            return false;
+    /** Checks the name first, because reading the command line of a hung process blocks. */
+    private static Optional<DockerRun> command(Path process) {
+        if (!ProcFiles.read(process.resolve("comm")).strip().equals("docker")) {
+            return Optional.empty();
         }
-        try {
-            Duration before =
-                    Duration.between(process.startInstant().orElse(Instant.MIN), Instant.parse(container.created()));
-            return before.compareTo(SOON.negated()) > 0 && before.compareTo(SOON) < 0;
-        } catch (DateTimeException | ArithmeticException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the creation of a container is unknown", e);
-            return false;
-        }
+        List<String> words = List.of(ProcFiles.read(process.resolve("cmdline")).split("\0", -1));
+        // Without the program, and without the empty word that follows the last separator.
+        return words.size() < 2 ? Optional.empty() : DockerRun.parse(words.subList(1, words.size() - 1));
+    }
+
+    /** Names are unique, so a client with {@code --name} can have spent any time on pulling the image. */
+    private boolean startedInTime(Path process, DockerRun run, Instant created) {
+        return RunningProcess.find(proc, Long.parseLong(String.valueOf(process.getFileName())))
+                .map(client -> Duration.between(boot.plus(client.sinceBoot()), created))
+                .filter(delay -> delay.plus(ROUNDING).isPositive())
+                .filter(delay -> run.name().isPresent() || delay.compareTo(MAX_DELAY) < 0)
+                .isPresent();
     }
 }

@@ -1,5 +1,6 @@
 package org.corelink.exec;
 
+import org.corelink.exec.ProcessUser.Evidence;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -17,13 +18,15 @@ final class JupyterHub {
 
     private JupyterHub() {}
 
-    /** The name that CoreLink shows for a user of JupyterHub. */
-    static String user(String name) {
-        return ProcessAccount.isPerson(name) ? name : UserName.ofJupyterHub(name);
+    /** The user that CoreLink shows for a user of JupyterHub. */
+    static ProcessUser user(String name) {
+        return ProcessAccount.isPerson(name)
+                ? new ProcessUser(name, Evidence.JUPYTERHUB_NAME)
+                : new ProcessUser(UserName.ofJupyterHub(name), Evidence.JUPYTERHUB);
     }
 
     /** The user of a process with this id in a service without an account, given its folder in {@code /proc}; empty for all others. */
-    static Optional<String> ofService(Path process, long uid) {
+    static Optional<ProcessUser> ofService(Path process, long uid) {
         return Optional.of(process)
                 .filter(_ -> uid >= FIRST_DYNAMIC && uid <= LAST_DYNAMIC)
                 .map(folder -> SERVICE.matcher(ProcFiles.read(folder.resolve("cgroup"))))

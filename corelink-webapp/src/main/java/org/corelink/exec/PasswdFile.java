@@ -33,6 +33,15 @@ public final class PasswdFile {
                 .findFirst();
     }
 
+    /** The people whose home directory is or contains this directory, which ends with a slash. */
+    static List<String> peopleWithHomeAt(String directory, String text) {
+        return accounts(text)
+                .filter(fields -> fields[HOME].length() > 1 && directory.startsWith(Path.of(fields[HOME]) + "/"))
+                .map(fields -> fields[0])
+                .filter(name -> !isSystem(name, text))
+                .toList();
+    }
+
     /** The name of an account by its number; empty if there is none. */
     public static Optional<String> nameOf(long userId, String text) {
         return accounts(text)

@@ -1,5 +1,6 @@
 package org.corelink.exec;
 
+import org.corelink.exec.ProcessUser.Evidence;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -15,35 +16,51 @@ public final class ProcessAccount {
 
     private ProcessAccount() {}
 
-    /**
-     * The user of a process outside of containers, given its folder in {@code /proc}; the number if the account has no name here, null if the
-     * process has ended. An id of a user namespace belongs to the person who owns the range of ids, or else to the owner of the parent process.
-     */
+    /** The name that {@link #find} gives; null if the process has exited. */
     public static @Nullable String of(Path process) {
+        return find(process).map(ProcessUser::name).orElse(null);
+    }
+
+    /**
+     * The user of a process outside of containers, given its directory in {@code /proc}; the number if the account has no name here, empty if
+     * the process has exited. An ID of a user namespace belongs to the person who owns the range of IDs, or else to the owner of the parent process.
+     */
+    public static Optional<ProcessUser> find(Path process) {
         try {
             FolderOwner owner = FolderOwner.read(process);
-            Optional<String> named =
-                    Optional.of(owner).filter(FolderOwner::hasName).map(FolderOwner::name);
-            boolean isOfHost = named.isPresent() && IdMap.of(process).isSame();
-            String user = JupyterHub.ofService(process, owner.uid())
-                    .or(() -> isOfHost ? named : SubordinateIds.OF_HOST.owner(owner.uid()))
-                    .or(() -> named)
-                    .or(() -> person(
-                            ancestors(process).flatMap(ProcessAccount::owner).filter(FolderOwner::hasName)))
-                    .orElse(owner.name());
-            return PrintableText.clean(user, MAX_LENGTH);
+            ProcessUser user = JupyterHub.ofService(process, owner.uid())
+                    .or(() -> bySubordinateId(process, owner))
+                    .or(() -> owner.hasName() ? Optional.empty() : byParent(process))
+                    .orElse(new ProcessUser(owner.name(), Evidence.UID));
+            return Optional.of(new ProcessUser(PrintableText.clean(user.name(), MAX_LENGTH), user.evidence()));
         } catch (IOException e) {
             // It has just ended.
-            return null;
+            return Optional.empty();
         }
     }
 
-    /** The person who runs the engine of a container, without root; empty if it is a service of the host. */
+    private static Optional<ProcessUser> bySubordinateId(Path process, FolderOwner owner) {
+        return owner.hasName() && IdMap.of(process).isSame()
+                ? Optional.empty()
+                : SubordinateIds.OF_HOST.owner(owner.uid()).map(name -> new ProcessUser(name, Evidence.SUBORDINATE_ID));
+    }
+
+    private static Optional<ProcessUser> byParent(Path process) {
+        return person(ancestors(process).flatMap(ProcessAccount::owner).filter(FolderOwner::hasName))
+                .map(name -> new ProcessUser(name, Evidence.PARENT));
+    }
+
+    /**
+     * The person who runs the engine of a container, without root. Empty if the engine is a service of the host, or runs in another container,
+     * whose user IDs are not those of the host.
+     */
     static Optional<String> ofEngine(ProcessContainer container, Path process) {
         return person(ancestors(process)
                 .dropWhile(parent -> ProcessContainer.outermost(parent)
                         .filter(container::equals)
                         .isPresent())
+                .limit(1)
+                .filter(engine -> ProcessContainer.outermost(engine).isEmpty())
                 .flatMap(ProcessAccount::owner));
     }
 

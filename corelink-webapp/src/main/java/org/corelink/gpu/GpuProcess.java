@@ -1,7 +1,7 @@
 package org.corelink.gpu;
 
-import org.corelink.exec.ContainerUser;
-import org.corelink.exec.ContainerUser.Evidence;
+import org.corelink.exec.ProcessUser;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.RunningProcess;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ public record GpuProcess(long pid, Type type, @Nullable Integer memoryMiB, Owner
      * @param container the first 12 digits of the id of the container that it runs in
      * @param startMinutes uptime of the node when it started, in minutes: comparing it needs no clock
      * @param running the process for the kernel; known on its own node only
-     * @param evidence how the user was found, if the process runs in a container as another one; known on its own node only
+     * @param evidence how the user was found. Other nodes only publish whether it is a guess
      * @param run number that all processes of a run have, also on other nodes: see {@link RunNumber}; null if unknown
      */
     public record Owner(
@@ -87,9 +87,14 @@ public record GpuProcess(long pid, Type type, @Nullable Integer memoryMiB, Owner
                             user, ProgramName.ofLine(other), other, container, startMinutes, running, evidence, run);
         }
 
-        /** The same process in a container of this person. */
-        Owner of(ContainerUser person) {
-            return new Owner(person.name(), program, command, container, startMinutes, running, person.evidence(), run);
+        /** The same process with this user. */
+        public Owner of(ProcessUser found) {
+            return new Owner(found.name(), program, command, container, startMinutes, running, found.evidence(), run);
+        }
+
+        /** Whether the process can belong to another account than {@link #user}. */
+        public boolean isGuess() {
+            return evidence != null && evidence.isGuess();
         }
 
         /** The same process as part of this run. */

@@ -1,5 +1,6 @@
 package org.corelink.gpu;
 
+import org.corelink.exec.ProcessUser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,7 @@ public final class ProcOwners {
         /** The name of a user is missing as long as a directory service does not answer. */
         boolean isOutdated(long nowNanos) {
             return owner.user() != null
-                    && NUMBER.matcher(owner.user()).matches()
+                    && (NUMBER.matcher(owner.user()).matches() || owner.isGuess())
                     && nowNanos - nanos >= UNTIL_NAMED_AGAIN.toNanos();
         }
     }
@@ -127,14 +128,15 @@ public final class ProcOwners {
         List<String> separate = Arrays.asList(arguments.split("\0", -1));
         String program = ProgramName.of(separate);
         Long start = startTime.matches("[0-9]{1,18}") ? Long.valueOf(startTime) : null;
+        Optional<ProcessUser> user = isContained ? Optional.empty() : ProcessAccount.find(folder);
         return new Owner(
-                isContained ? null : ProcessAccount.of(folder),
+                user.map(ProcessUser::name).orElse(null),
                 Notebook.of(program, folder).orElse(program),
                 line.isEmpty() ? null : line,
                 ProcessContainer.of(folder).map(ProcessContainer::id).orElse(null),
                 start == null ? null : (Long) (start / TICKS_PER_MINUTE),
                 start == null ? null : running(pid, folder, start),
-                null,
+                user.map(ProcessUser::evidence).orElse(null),
                 RunNumber.of(folder));
     }
 

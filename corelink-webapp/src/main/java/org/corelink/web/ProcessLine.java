@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
-import org.corelink.exec.ContainerUser.Evidence;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.RunningProcess;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.node.NodeState;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param command its command line
  * @param container that it runs in
  * @param running the process for the kernel; null if it runs on another node
- * @param evidence how the user of its container was found; empty if the process belongs to the user
+ * @param evidence how the user was found; null if that is unknown
  */
 public record ProcessLine(
         String pid,
@@ -40,7 +40,7 @@ public record ProcessLine(
         String command,
         String container,
         @Nullable RunningProcess running,
-        String evidence) {
+        @Nullable Evidence evidence) {
     static ProcessLine of(GpuProcess process, NodeState state) {
         Integer memory = process.memoryMiB();
         return new ProcessLine(
@@ -53,24 +53,37 @@ public record ProcessLine(
                 or(process.owner().command()),
                 or(process.owner().container()),
                 process.owner().running(),
-                evidence(process.owner().evidence()));
+                process.owner().evidence());
     }
 
-    private static String evidence(@Nullable Evidence evidence) {
+    /** What the page says after the name of the user; empty if the name needs no explanation. */
+    public String userNote() {
         return switch (evidence) {
             case null -> "";
+            case UID -> "";
+            case ROOTLESS_ENGINE -> "runs the rootless container";
             case LABEL -> "by the label of the container";
+            case IMAGE_LABEL -> "guess: named in a label of the image";
+            case JUPYTERHUB_NAME -> "guess: same name as the JupyterHub user";
+            case DOCKER_CLIENT -> "guess: runs a matching docker run";
+            case LOGIN -> "guess: started from this user's login session";
+            case CHOSEN_UID -> "guess: the container has this user's ID";
+            case PROJECT_DIRECTORY -> "guess: owns the project directory";
+            case MOUNTED -> "guess: owns the mounted directory";
+            case MACHINE_NAME -> "guess: the container's name has this user's ID";
+            case SUBORDINATE_ID -> "guess: owns the ID range in /etc/subuid";
+            case PARENT -> "guess: runs the parent process";
+            case REMOTE_GUESS -> "guess";
             case JUPYTERHUB -> "user of JupyterHub";
-            case STARTED -> "has started the container";
-            case MOUNTED -> "owns the mounted folder";
             case POD -> "pod of Kubernetes";
             case NAME -> "its user is unknown";
+            case ID -> "name and user unknown: CoreLink can't query the container engine";
         };
     }
 
-    /** Whether the process runs in a container of the user, perhaps as root. */
-    public boolean isAttributed() {
-        return !evidence.isEmpty();
+    /** Whether the process can belong to somebody else than {@link #user}. */
+    public boolean isGuess() {
+        return evidence != null && evidence.isGuess();
     }
 
     public String age() {
@@ -89,7 +102,7 @@ public record ProcessLine(
     /** Who runs what: {@code "anna: train.py, vllm; ben: java"}. */
     static String users(List<ProcessLine> processes) {
         Map<String, Set<String>> programs = new LinkedHashMap<>();
-        processes.forEach(process -> programs.computeIfAbsent(process.user, _ -> new LinkedHashSet<>())
+        processes.forEach(process -> programs.computeIfAbsent(process.user + (process.isGuess() ? " (guess)" : ""), _ -> new LinkedHashSet<>())
                 .add(process.program));
         return programs.isEmpty()
                 ? "no process"

@@ -1,5 +1,7 @@
 package org.corelink.cluster;
 
+import org.corelink.exec.ProcessUser;
+import org.corelink.exec.ProcessUser.Evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -22,11 +24,10 @@ import org.junit.jupiter.api.Test;
 public class PeopleTest {
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
 
-    /** An online node with processes of these users on its GPU, each of 1 GiB. */
+    /** An online node with processes of these users on its GPU, each of 1 GiB. {@code "anna?"} is a guess. */
     public static NodeView node(String name, @Nullable List<UserUsage> usage, String... users) {
         List<GpuProcess> processes = Stream.of(users)
-                .map(user -> new GpuProcess(
-                        7, GpuProcess.Type.COMPUTE, 1_024, GpuProcess.Owner.ofProgram(user, "train.py", null)))
+                .map(user -> new GpuProcess(7, GpuProcess.Type.COMPUTE, 1_024, owner(user)))
                 .toList();
         Gpu gpu = new Gpu(
                 GpuInventory.of(0, "H100", PcieLink.UNKNOWN),
@@ -44,6 +45,20 @@ public class PeopleTest {
                 "",
                 0,
                 node.state().withUsage(usage));
+    }
+
+    private static GpuProcess.Owner owner(String user) {
+        GpuProcess.Owner owner = GpuProcess.Owner.ofProgram(user, "train.py", null);
+        return user.endsWith("?") ? owner.of(new ProcessUser(user.replace("?", ""), Evidence.MOUNTED)) : owner;
+    }
+
+    @Test
+    void gpusOnWhichAUserIsOnlyGuessedAreCounted() {
+        People people = People.of(
+                Views.view(1, node("a", null, "anna?", "ben"), node("b", null, "anna?", "anna"), node("c", null, "anna")),
+                NOW);
+        assertThat(people.people()).extracting(Person::gpus).containsExactly(3, 1);
+        assertThat(people.people()).extracting(Person::guessedGpus).containsExactly(1, 0);
     }
 
     private static List<String> names(Person person) {
@@ -80,7 +95,7 @@ public class PeopleTest {
     void hoursStayWhileTheirNodeIsGone() {
         NodeView node = Views.since(
                 Views.with(node("a", List.of(new UserUsage("anna", 60, 600, 30)), "anna"), MemberState.DOWN, ""), NOW);
-        Person anna = new Person("anna", 0, null, new UserUsage("anna", 60, 600, 30), true, List.of(node));
+        Person anna = new Person("anna", 0, null, new UserUsage("anna", 60, 600, 30), true, List.of(node), 0);
         assertThat(People.of(Views.view(1, node), NOW.plusSeconds(3_600)))
                 .isEqualTo(new People(List.of(anna), 0, 0, List.of(node)));
         assertThat(People.usage(node, NOW.plusSeconds(2 * 86_400)))

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.corelink.exec.ContainerUser.Evidence;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.ProgramResult.Ended;
 import org.corelink.server.TestAccount;
 import org.junit.jupiter.api.AfterAll;
@@ -53,7 +53,7 @@ class ContainerUsersIT {
         return folder;
     }
 
-    private Optional<ContainerUser> user() {
+    private Optional<ProcessUser> user() {
         ContainerUsers users = new ContainerUsers(
                 (command, lines) -> command.program().equals("docker")
                         ? new Ended(command, 0, facts, "")
@@ -72,7 +72,7 @@ class ContainerUsersIT {
     @Test
     void detachedContainerBelongsToTheOwnerOfItsFolder() throws IOException {
         mount(proc.resolve("data"));
-        assertThat(user()).contains(new ContainerUser(anna.name(), Evidence.MOUNTED));
+        assertThat(user()).contains(new ProcessUser(anna.name(), Evidence.MOUNTED));
     }
 
     /** People give such folders to the user id of the image, which is that of somebody else on the host. */
@@ -80,15 +80,15 @@ class ContainerUsersIT {
     void folderOfTheUserOfTheImageNamesNobodyOutsideOfHomes() throws IOException {
         Files.setAttribute(process, "unix:uid", uid);
         mount(proc.resolve("data"));
-        assertThat(user()).contains(new ContainerUser("container:thesis", Evidence.NAME));
+        assertThat(user()).contains(new ProcessUser("container:thesis", Evidence.NAME));
         mount(proc.resolve("home/" + anna.name() + "/data"));
-        assertThat(user()).contains(new ContainerUser(anna.name(), Evidence.MOUNTED));
+        assertThat(user()).contains(new ProcessUser(anna.name(), Evidence.MOUNTED));
     }
 
     @Test
     void userOfJupyterHubWithAnAccountHasItsName() {
         facts = "{\"environment\":[\"JUPYTERHUB_USER=" + anna.name() + "\"]}";
-        assertThat(user()).contains(new ContainerUser(anna.name(), Evidence.JUPYTERHUB));
+        assertThat(user()).contains(new ProcessUser(anna.name(), Evidence.JUPYTERHUB_NAME));
     }
 
     /** Of Docker and Podman. The engine of the host does not know their containers. */
@@ -96,9 +96,27 @@ class ContainerUsersIT {
     void containerWithoutRootBelongsToThePersonWhoRunsItsEngine() throws IOException {
         facts = "";
         process(6, 5, uid, "/user.slice/user-1000.slice/user@1000.service/app.slice/docker.service");
-        assertThat(user()).contains(new ContainerUser(anna.name(), Evidence.STARTED));
+        assertThat(user()).contains(new ProcessUser(anna.name(), Evidence.ROOTLESS_ENGINE));
         process(6, 5, uid, "/user.slice/user-1000.slice/user@1000.service/user.slice/libpod-conmon-" + ID + ".scope");
         process(7, 6, 100_000, "/user.slice/user-1000.slice/user@1000.service/user.slice/libpod-" + ID + ".scope");
-        assertThat(user()).contains(new ContainerUser(anna.name(), Evidence.STARTED));
+        assertThat(user()).contains(new ProcessUser(anna.name(), Evidence.ROOTLESS_ENGINE));
+    }
+
+    /** ID 1000 of the other container is not the account with this ID. */
+    @Test
+    void engineInAnotherContainerNamesNobody() throws IOException {
+        facts = "{\"name\":\"/thesis\"}";
+        process(6, 5, uid, "/docker/" + "f".repeat(64));
+        assertThat(user()).contains(new ProcessUser("container:thesis", Evidence.NAME));
+    }
+
+    @Test
+    void outsideOfContainersOnlyTheUserIdIsProof() throws IOException {
+        process(6, 5, uid, "/user.slice");
+        assertThat(ProcessAccount.find(proc.resolve("6"))).contains(new ProcessUser(anna.name(), Evidence.UID));
+        assertThat(ProcessAccount.find(process(7, 6, 54_321, "/user.slice")))
+                .contains(new ProcessUser(anna.name(), Evidence.PARENT));
+        assertThat(ProcessAccount.find(process(7, 1, 61_200, "/system.slice/jupyter-" + anna.name() + "-singleuser.service")))
+                .contains(new ProcessUser(anna.name(), Evidence.JUPYTERHUB_NAME));
     }
 }

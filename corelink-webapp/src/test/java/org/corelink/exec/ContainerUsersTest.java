@@ -1,5 +1,6 @@
 package org.corelink.exec;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.corelink.exec.ContainerUser.Evidence;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.ProgramResult.Ended;
 import org.corelink.exec.ProgramResult.TimedOut;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,7 +35,7 @@ class ContainerUsersTest {
     private Path process;
     private final List<Command> commands = new ArrayList<>();
     private ProgramResult answer = new Ended(Command.of("docker"), 1, "", "No such container");
-    private String userOfImage = "1000";
+    private String image = "{\"User\":\"1000\",\"Labels\":null}";
     private long now;
 
     @BeforeEach
@@ -47,7 +48,7 @@ class ContainerUsersTest {
         Files.setAttribute(process, "unix:uid", uid);
     }
 
-    private Optional<ContainerUser> ask(ProcessContainer container) {
+    private Optional<ProcessUser> ask(ProcessContainer container) {
         ContainerUsers users = users();
         users.of(container, process);
         return users.of(container, process);
@@ -60,7 +61,7 @@ class ContainerUsersTest {
                     return switch (command.argv().get(1)) {
                         case "-nu" ->
                             new Ended(command, 0, "user" + command.argv().getLast() + "\n", "");
-                        case "image" -> new Ended(command, 0, userOfImage + "\n", "");
+                        case "image" -> new Ended(command, image.isEmpty() ? 1 : 0, image + "\n", "");
                         default -> answer;
                     };
                 },
@@ -83,15 +84,49 @@ class ContainerUsersTest {
     @CsvSource({"podman-4.3.1-label", "podman-5.8.6-label"})
     void labelNamesTheAccount(String recorded) throws IOException {
         answer(recorded(recorded).replace("\"anna\"", "\"" + ACCOUNT + "\""));
-        assertThat(ask(PODMAN)).contains(new ContainerUser(ACCOUNT, Evidence.LABEL));
-        assertThat(commands).as("asked once").hasSize(1);
+        assertThat(ask(PODMAN)).contains(new ProcessUser(ACCOUNT, Evidence.LABEL));
+        assertThat(commands).as("container and image are asked for once").hasSize(2);
+    }
+
+    /** Anyone can run an image that {@code docker commit} has made of a labeled container. */
+    @Test
+    void labelThatCanBeFromTheImageIsAGuess() throws IOException {
+        answer(recorded("podman-5.8.6-label").replace("\"anna\"", "\"" + ACCOUNT + "\""));
+        image = "{\"Labels\":{\"corelink.user\":\"" + ACCOUNT + "\"}}";
+        assertThat(ask(PODMAN)).contains(new ProcessUser(ACCOUNT, Evidence.IMAGE_LABEL));
+        image = "";
+        assertThat(ask(PODMAN)).as("unreadable image").contains(new ProcessUser(ACCOUNT, Evidence.IMAGE_LABEL));
+        image = "{\"Labels\":{\"corelink.user\":\"other\"}}";
+        assertThat(ask(PODMAN)).as("overridden").contains(new ProcessUser(ACCOUNT, Evidence.LABEL));
+    }
+
+    @Test
+    void clientsOfSeveralUsersNameNobody() throws IOException {
+        Instant created = Instant.now();
+        answer("{\"name\":\"/focused_turing\",\"image\":\"work\",\"attached\":[true],\"created\":\"" + created + "\"}");
+        client(8, "1001");
+        assertThat(ask(DOCKER)).contains(new ProcessUser("user1001", Evidence.DOCKER_CLIENT));
+        client(9, "1002");
+        assertThat(ask(DOCKER)).contains(new ProcessUser("container:focused_turing", Evidence.NAME));
+        client(9, "4294967295");
+        assertThat(ask(DOCKER)).as("a service").contains(new ProcessUser("container:focused_turing", Evidence.NAME));
+    }
+
+    /** A {@code sudo docker run} that started five seconds ago. */
+    private void client(int pid, String login) throws IOException {
+        Path client = Files.createDirectories(proc.resolve(Integer.toString(pid)));
+        long start = Uptime.now().minusSeconds(5).toMillis() / 10;
+        Files.writeString(client.resolve("comm"), "docker\n");
+        Files.writeString(client.resolve("cmdline"), "docker\0run\0work\0");
+        Files.writeString(client.resolve("stat"), pid + " (docker) S" + " 1".repeat(18) + " " + start + " 5 5\n");
+        Files.writeString(client.resolve("loginuid"), login);
     }
 
     @ParameterizedTest
     @CsvSource({"no-such-user", "0", "1000"})
     void labelWithoutAnAccountIsIgnored(String name) throws IOException {
         answer(recorded("podman-5.8.6-label").replace("\"anna\"", "\"" + name + "\""));
-        assertThat(ask(PODMAN)).contains(new ContainerUser("container:thesis", Evidence.NAME));
+        assertThat(ask(PODMAN)).contains(new ProcessUser("container:thesis", Evidence.NAME));
     }
 
     /** Its process has the id of the first account of the host, and so has its volume. */
@@ -99,9 +134,9 @@ class ContainerUsersTest {
     @CsvSource({"docker-20.10.24-notebook", "docker-28.5.2-notebook"})
     void notebookBelongsToTheUserOfJupyterHub(String recorded) throws IOException {
         answer(recorded(recorded).replace("=anna", "=no-account"));
-        assertThat(ask(DOCKER)).contains(new ContainerUser("jupyterhub:no-account", Evidence.JUPYTERHUB));
+        assertThat(ask(DOCKER)).contains(new ProcessUser("jupyterhub:no-account", Evidence.JUPYTERHUB));
         answer(recorded(recorded).replace("=anna", "=" + ACCOUNT));
-        assertThat(ask(DOCKER)).as("no person").contains(new ContainerUser("jupyterhub:daemon", Evidence.JUPYTERHUB));
+        assertThat(ask(DOCKER)).as("no person").contains(new ProcessUser("jupyterhub:daemon", Evidence.JUPYTERHUB));
     }
 
     @ParameterizedTest
@@ -112,17 +147,17 @@ class ContainerUsersTest {
     })
     void withoutAPersonTheContainerHasItsNameOrThatOfItsProject(String recorded, String name) throws IOException {
         answer(recorded(recorded).replace("JUPYTERHUB_USER", "OTHER"));
-        assertThat(ask(DOCKER)).contains(new ContainerUser(name, Evidence.NAME));
+        assertThat(ask(DOCKER)).contains(new ProcessUser(name, Evidence.NAME));
     }
 
     @ParameterizedTest
-    @CsvSource({"1003, user1003, STARTED", "1003:1003, user1003, STARTED", "1000, container:thesis, NAME"})
+    @CsvSource({"1003, user1003, CHOSEN_UID", "1003:1003, user1003, CHOSEN_UID", "1000, container:thesis, NAME"})
     void chosenUserIdIsThatOfAnAccount(String chosen, String user, Evidence evidence) throws IOException {
         answer(recorded("docker-28.5.2-folder").replace("\"user\":\"\"", "\"user\":\"" + chosen + "\""));
         runAs(Integer.parseInt(chosen.split(":", 2)[0]));
-        assertThat(ask(DOCKER)).contains(new ContainerUser(user, evidence));
+        assertThat(ask(DOCKER)).contains(new ProcessUser(user, evidence));
         runAs(101_003);
-        assertThat(ask(DOCKER)).as("with other ids").contains(new ContainerUser("container:thesis", Evidence.NAME));
+        assertThat(ask(DOCKER)).as("with other ids").contains(new ProcessUser("container:thesis", Evidence.NAME));
     }
 
     /** Folders of root, of system accounts and of deleted accounts name nobody. */
@@ -131,23 +166,23 @@ class ContainerUsersTest {
     void folderThatBelongsToNoPersonIsIgnored(int uid) throws IOException {
         Files.setAttribute(Files.createDirectory(proc.resolve("folder")), "unix:uid", uid);
         answer(recorded("docker-28.5.2-folder").replace("/home/anna/thesis", proc.resolve("folder") + ""));
-        assertThat(ask(DOCKER)).contains(new ContainerUser("container:thesis", Evidence.NAME));
+        assertThat(ask(DOCKER)).contains(new ProcessUser("container:thesis", Evidence.NAME));
     }
 
     @Test
     void theKernelKnowsWhoHasStartedAContainerOfPodman() throws IOException {
         Files.writeString(process.resolve("loginuid"), "1001");
-        assertThat(ask(PODMAN)).contains(new ContainerUser("user1001", Evidence.STARTED));
+        assertThat(ask(PODMAN)).contains(new ProcessUser("user1001", Evidence.LOGIN));
         assertThat(ask(DOCKER))
                 .as("started by the service of Docker")
-                .contains(new ContainerUser("container:c8d70c5b84b6", Evidence.NAME));
+                .contains(new ProcessUser("container:c8d70c5b84b6", Evidence.ID));
     }
 
     /** LXD and Incus give users without rights a project, and administrators can give an id of the host to a container. */
     @ParameterizedTest
     @CsvSource({
-        "user-1001_ws7, 1000000, user1001, STARTED",
-        "ws7, 1002, user1002, STARTED",
+        "user-1001_ws7, 1000000, user1001, MACHINE_NAME",
+        "ws7, 1002, user1002, CHOSEN_UID",
         "ws7, 1001000, container:ws7, NAME",
         "ws7, 1000000, container:ws7, NAME"
     })
@@ -158,7 +193,7 @@ class ContainerUsersTest {
                   1003    1001003  999998997
             """);
         runAs(uid);
-        assertThat(ask(new ProcessContainer(name, ""))).contains(new ContainerUser(user, evidence));
+        assertThat(ask(new ProcessContainer(name, ""))).contains(new ProcessUser(user, evidence));
     }
 
     /** Docker does not know the container. */
@@ -168,7 +203,7 @@ class ContainerUsersTest {
         Files.writeString(process.resolve("cgroup"), "0::/kubepods/besteffort/pod" + id + "/" + "ab".repeat(32) + "\n");
         Files.createDirectories(proc.resolve("var/log/pods/training_bert-0_" + id));
         assertThat(ask(new ProcessContainer("abababababab", "docker")))
-                .contains(new ContainerUser("training/bert-0", Evidence.POD));
+                .contains(new ProcessUser("training/bert-0", Evidence.POD));
         assertThat(commands).isEmpty();
     }
 
@@ -186,6 +221,6 @@ class ContainerUsersTest {
         assertThat(commands).hasSize(2);
         now += TimeUnit.MINUTES.toNanos(1);
         answer("{\"name\":\"/thesis\"}");
-        assertThat(users.of(DOCKER, process)).contains(new ContainerUser("container:thesis", Evidence.NAME));
+        assertThat(users.of(DOCKER, process)).contains(new ProcessUser("container:thesis", Evidence.NAME));
     }
 }

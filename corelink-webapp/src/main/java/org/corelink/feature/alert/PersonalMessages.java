@@ -37,6 +37,9 @@ record PersonalMessages(ClusterView view, List<RunStatus> runs, List<RunStatus> 
     /** Consoles disagree about the start of a run by less than half of this. */
     private static final long SECONDS_PER_START = Duration.ofMinutes(10).toSeconds();
 
+    /** Replaces any command that kills the process. */
+    private static final String GUESSED = "CoreLink only guessed that this is yours. Check that it is before you stop it.";
+
     /**
      * A message.
      *
@@ -107,7 +110,7 @@ record PersonalMessages(ClusterView view, List<RunStatus> runs, List<RunStatus> 
                         .add(process));
         return users.entrySet().stream()
                 .flatMap(user -> {
-                    List<Personal> servers = forgotten(alert, user.getKey());
+                    List<Personal> servers = forgotten(alert, user.getKey(), isGuess(user.getValue()));
                     return servers.isEmpty()
                             ? Stream.of(idle(alert, user.getKey(), user.getValue()))
                             : servers.stream();
@@ -115,18 +118,22 @@ record PersonalMessages(ClusterView view, List<RunStatus> runs, List<RunStatus> 
                 .toList();
     }
 
+    private static boolean isGuess(List<GpuProcess> processes) {
+        return processes.stream().anyMatch(process -> process.owner().isGuess());
+    }
+
     /** A message for each model server of the user on the GPU. */
-    private List<Personal> forgotten(Alert alert, String user) {
+    private List<Personal> forgotten(Alert alert, String user, boolean isGuess) {
         Integer gpu = alert.subject().gpu();
         return view.node(alert.subject().node()).stream()
                 .flatMap(node -> ServedModel.of(node.state()).stream()
                         .filter(model ->
                                 model.placement().gpus().contains(gpu) && user.equals(model.user(node.state())))
-                        .map(model -> forgotten(node, model, user)))
+                        .map(model -> forgotten(node, model, user, isGuess)))
                 .toList();
     }
 
-    private static Personal forgotten(NodeView node, ServedModel model, String user) {
+    private static Personal forgotten(NodeView node, ServedModel model, String user, boolean isGuess) {
         Placement placement = model.placement();
         String name = model.name().isEmpty() ? "model server" : model.name();
         String memory = placement.memoryMiB() == null ? "the memory" : Quantity.gib(placement.memoryMiB()) + " GB";
@@ -136,9 +143,13 @@ record PersonalMessages(ClusterView view, List<RunStatus> runs, List<RunStatus> 
                 "Your " + name + " on " + node.name() + " has no requests",
                 "Your " + name + " (" + model.engine().label() + ") holds " + memory + " of "
                         + Reservation.names(placement.gpus()) + " of " + node.name()
-                        + ", and has had no request for more than a day. If you do not need it any more, run this on "
-                        + node.name() + ":\n" + end(model),
+                        + ", and has had no request for more than a day. "
+                        + advice(node.name(), end(model), isGuess),
                 node.id());
+    }
+
+    private static String advice(String host, String command, boolean isGuess) {
+        return isGuess ? GUESSED : "If you do not need it any more, run this on " + host + ":\n" + command;
     }
 
     /** The command that frees the memory. Ollama and LM Studio can serve other models meanwhile. */
@@ -159,8 +170,8 @@ record PersonalMessages(ClusterView view, List<RunStatus> runs, List<RunStatus> 
                 key("idle", user, alert.subject().key(), pids),
                 "Your program holds " + place + ", which is idle",
                 place + " has been idle since " + Notification.time(alert.since())
-                        + ", but your program holds its memory. If you do not need it any more, run this on "
-                        + alert.host() + ":\nkill " + pids,
+                        + ", but your program holds its memory. "
+                        + advice(alert.host(), "kill " + pids, isGuess(processes)),
                 Objects.requireNonNull(alert.subject().node()));
     }
 
@@ -216,7 +227,7 @@ record PersonalMessages(ClusterView view, List<RunStatus> runs, List<RunStatus> 
                 keys(run, kind, run.number() == null ? "" : " run " + run.number()),
                 run.number() == null ? List.of() : keys(run, kind, ""),
                 title,
-                text,
+                run.isUserGuessed() ? text + "\n" + GUESSED : text,
                 run.gpus().getFirst().key().node(),
                 run.address());
     }

@@ -1,5 +1,6 @@
 package org.corelink.feature.ending;
 
+import org.corelink.feature.ending.KillRule.Verdict;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -11,7 +12,6 @@ import org.corelink.auth.FormToken;
 import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.PersonRequest;
 import org.corelink.auth.Role;
-import org.corelink.auth.pam.AccountCheck.UnixAccount;
 import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.exec.RunningProcess;
 import org.corelink.feature.ending.EndedProcess.EndedLine;
@@ -52,16 +52,35 @@ public class EndForm {
 
     /** Whether the user may end a process of this node; checked again when the button is pressed. */
     public boolean isOffered(ProcessLine process) {
-        return isAvailable()
-                && isAllowed(
-                        process, request.getRemoteUser(), request.isUserInRole(Role.ADMIN.roleName()), firstPerson);
+        return isAvailable() && judge(process) == Verdict.ALLOWED && !isBlocked(process);
     }
 
-    static boolean isAllowed(ProcessLine process, @Nullable String user, boolean admin, long firstPerson) {
+    /** The key of the text that says why a process has no button, if the user would expect one; empty otherwise. */
+    public String obstacle(ProcessLine process) {
+        if (!isAvailable()) {
+            return "";
+        }
+        return switch (judge(process)) {
+            case ALLOWED -> isBlocked(process) ? "process.appArmor" : "";
+            case ONLY_GUESSED -> "process.guessed";
+            case FORBIDDEN -> "";
+        };
+    }
+
+    private Verdict judge(ProcessLine process) {
+        return judge(
+                process,
+                new KillRule(request.getRemoteUser(), request.isUserInRole(Role.ADMIN.roleName()), firstPerson));
+    }
+
+    static Verdict judge(ProcessLine process, KillRule rule) {
         RunningProcess running = process.running();
-        return running != null
-                && (process.isAttributed() || UnixAccount.isPerson(running.uid(), firstPerson))
-                && (admin || process.user().equals(user));
+        return running == null ? Verdict.FORBIDDEN : rule.judge(process.user(), process.evidence(), running.uid());
+    }
+
+    private static boolean isBlocked(ProcessLine process) {
+        RunningProcess running = process.running();
+        return running != null && AppArmor.OF_HOST.blocksSignalsTo(running.pid());
     }
 
     /** For how long a process has been running whose end needs a second click: {@code "2 days"}; empty for a shorter one. */

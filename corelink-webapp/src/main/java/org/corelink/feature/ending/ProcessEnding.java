@@ -1,5 +1,7 @@
 package org.corelink.feature.ending;
 
+import org.corelink.exec.ProcessUser.Evidence;
+import org.corelink.feature.ending.KillRule.Verdict;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +24,7 @@ import org.corelink.gpu.ProcOwners;
 import org.corelink.shared.Impure;
 
 /**
- * Ends processes that use a GPU of this node: those of the user, and for an administrator those of other people. Each attempt is
+ * Ends processes that use a GPU of this node: those that are proven to be the user's, and for an administrator those of other people. Each attempt is
  * a line in the audit log. Any thread.
  */
 @Impure
@@ -83,8 +85,13 @@ public final class ProcessEnding {
         if (onGpu.isEmpty()) {
             return attempt.refuse("the process uses no GPU");
         }
-        if (!isAllowed(owner, process.uid(), request, account.get())) {
-            return attempt.refuse("not allowed for this account");
+        Verdict verdict = judge(owner, process.uid(), request, account.get());
+        if (verdict != Verdict.ALLOWED) {
+            return attempt.refuse(
+                    verdict == Verdict.ONLY_GUESSED ? "the owner is only a guess" : "not allowed for this account");
+        }
+        if (AppArmor.OF_HOST.blocksSignalsTo(process.pid())) {
+            return attempt.refuse("AppArmor blocks signals from this container");
         }
         if (choice.kill() && !attempt.isKillDue()) {
             return attempt.refuse("SIGKILL less than 10 s after SIGTERM");
@@ -92,12 +99,12 @@ public final class ProcessEnding {
         return permission.isPasswordRecent(request) ? attempt.send(process) : new Outcome.PasswordNeeded();
     }
 
-    /** In a container, the user id of a process can belong to root or to another account. */
-    private static boolean isAllowed(Owner owner, long uid, HttpServletRequest request, UnixAccount account) {
-        return (owner.evidence() != null || UnixAccount.isPerson(uid, LoginDefinitions.firstPerson()))
-                && (request.isUserInRole(Role.ADMIN.roleName())
-                        || (owner.evidence() == null && owner.user() != null && uid == account.uid())
-                        || Objects.equals(owner.user(), request.getRemoteUser()));
+    /** An account can have several names, as with a directory service that ignores case. */
+    private static Verdict judge(Owner owner, long uid, HttpServletRequest request, UnixAccount account) {
+        String user = request.getRemoteUser();
+        boolean hasUidOfUser = owner.evidence() == Evidence.UID && uid == account.uid();
+        return new KillRule(user, request.isUserInRole(Role.ADMIN.roleName()), LoginDefinitions.firstPerson())
+                .judge(hasUidOfUser ? user : owner.user(), owner.evidence(), uid);
     }
 
     private final class Attempt {
@@ -148,12 +155,13 @@ public final class ProcessEnding {
         }
 
         private void record(String result) {
-            audit.record(AuditEvent.of("end-process", request.getRemoteAddr(), request.getRemoteUser())
+            AuditEvent event = AuditEvent.of("end-process", request.getRemoteAddr(), request.getRemoteUser())
                     .with("pid", Long.toString(choice.pid()))
                     .with("owner", Objects.requireNonNullElse(owner.user(), "n/a"))
                     .with("program", program())
                     .with("signal", choice.kill() ? "SIGKILL" : "SIGTERM")
-                    .with("result", result));
+                    .with("result", result);
+            audit.record(owner.isGuess() ? event.with("owner-guessed", "true") : event);
         }
     }
 }

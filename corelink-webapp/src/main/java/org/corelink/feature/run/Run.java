@@ -62,6 +62,11 @@ public record Run(
         this(user, program, job, null, start, gpus);
     }
 
+    /** Whether one of its processes can belong to somebody else than {@link #user}. */
+    public boolean isUserGuessed() {
+        return gpus.stream().anyMatch(RunGpu::isUserGuessed);
+    }
+
     public record GpuKey(NodeId node, int gpu) {}
 
     /**
@@ -73,6 +78,7 @@ public record Run(
      * @param memoryUtilization percent of the time in which its memory is used; null if unknown
      * @param processes ids of the processes of the run on it
      * @param isShared whether other programs compute on it, so that its load says nothing about the run
+     * @param isUserGuessed whether the user of one of these processes is a guess
      */
     public record RunGpu(
             GpuKey key,
@@ -81,9 +87,22 @@ public record Run(
             @Nullable Integer watts,
             @Nullable Integer memoryUtilization,
             Set<Long> processes,
-            boolean isShared) {
+            boolean isShared,
+            boolean isUserGuessed) {
         public RunGpu {
             processes = Set.copyOf(processes);
+        }
+
+        /** A GPU whose user is certain. */
+        public RunGpu(
+                GpuKey key,
+                String host,
+                @Nullable Integer utilization,
+                @Nullable Integer watts,
+                @Nullable Integer memoryUtilization,
+                Set<Long> processes,
+                boolean isShared) {
+            this(key, host, utilization, watts, memoryUtilization, processes, isShared, false);
         }
 
         /** A GPU of which only this is known. */
@@ -94,7 +113,7 @@ public record Run(
         private RunGpu with(RunGpu other) {
             Set<Long> all = new HashSet<>(processes);
             all.addAll(other.processes);
-            return new RunGpu(key, host, utilization, watts, memoryUtilization, all, isShared);
+            return new RunGpu(key, host, utilization, watts, memoryUtilization, all, isShared, isUserGuessed || other.isUserGuessed);
         }
     }
 
@@ -148,7 +167,8 @@ public record Run(
                 Objects.requireNonNullElse(gpu.reading().processes(), List.<GpuProcess>of()).stream()
                         .anyMatch(other -> other.type() != GpuProcess.Type.GRAPHICS
                                 && !(program.equals(other.owner().program())
-                                        && user.equals(other.owner().user()))));
+                                        && user.equals(other.owner().user()))),
+ process.owner().isGuess());
         String job = node.state().host().reservations().of(gpu.index()).stream()
                 .filter(each -> each.isOfSlurm() && each.user().equals(user))
                 .map(Reservation::purpose)

@@ -1,5 +1,7 @@
 package org.corelink.node.wire;
 
+import org.corelink.exec.ProcessUser;
+import org.corelink.exec.ProcessUser.Evidence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -39,7 +41,12 @@ final class ProcessFields {
 
     private static final ValueForm<List<@Nullable Long>> NUMBERS =
             ValueForm.numbers(MAX_PID, TYPES.size() - 1, MAX_MIB);
-    private static final ValueForm<List<@Nullable String>> NAMES = ValueForm.texts(MAX_NAME_LENGTH, MAX_NAME_LENGTH);
+
+    /** Follows the program if the user is a guess. It is in the same array as the user, so the name never arrives without it. */
+    private static final String GUESS = "?";
+
+    private static final ValueForm<List<@Nullable String>> NAMES =
+            ValueForm.texts(MAX_NAME_LENGTH, MAX_NAME_LENGTH, GUESS.length());
 
     /** Of each process: its id, its type, the MiB that it uses. */
     static final GpuColumn<List<GpuProcess>> PROCESSES = new GpuColumn<>(
@@ -50,7 +57,7 @@ final class ProcessFields {
                     new ValueForm<>(ProcessFields::fitted, ProcessFields::write, ProcessFields::read), MAX_PROCESSES),
             ProcessFields::published);
 
-    /** Of each of these processes: its user, its program. */
+    /** Of each of these processes: its user, its program, and a mark if the user is a guess. */
     static final GpuColumn<List<GpuProcess.Owner>> OWNERS = new GpuColumn<>(
             "who",
             54,
@@ -139,7 +146,14 @@ final class ProcessFields {
     }
 
     private static GpuProcess.Owner fitted(GpuProcess.Owner owner) {
-        return GpuProcess.Owner.ofProgram(cleaned(owner.user()), cleaned(owner.program()), null);
+        return remote(cleaned(owner.user()), owner.isGuess(), cleaned(owner.program()), null);
+    }
+
+    /** An owner as other nodes know it. */
+    private static GpuProcess.Owner remote(
+            @Nullable String user, boolean isGuess, @Nullable String program, @Nullable Long startMinutes) {
+        GpuProcess.Owner owner = GpuProcess.Owner.ofProgram(user, program, startMinutes);
+        return user != null && isGuess ? owner.of(new ProcessUser(user, Evidence.REMOTE_GUESS)) : owner;
     }
 
     private static @Nullable String cleaned(@Nullable String text) {
@@ -159,7 +173,7 @@ final class ProcessFields {
     }
 
     private static void write(JsonGenerator out, GpuProcess.Owner owner) {
-        NAMES.writer().write(out, Arrays.asList(owner.user(), owner.program()));
+        NAMES.writer().write(out, Arrays.asList(owner.user(), owner.program(), owner.isGuess() ? GUESS : null));
     }
 
     private static GpuProcess read(PayloadParser in, String field) throws InvalidPayloadException {
@@ -179,7 +193,7 @@ final class ProcessFields {
 
     private static GpuProcess.Owner readOwner(PayloadParser in, String field) throws InvalidPayloadException {
         List<@Nullable String> names = NAMES.reader().read(in, field);
-        return GpuProcess.Owner.ofProgram(names.get(0), names.get(1), null);
+        return remote(names.get(0), GUESS.equals(names.get(2)), names.get(1), null);
     }
 
     /**
@@ -236,8 +250,9 @@ final class ProcessFields {
                 process.pid(),
                 process.type(),
                 process.memoryMiB(),
-                GpuProcess.Owner.ofProgram(
+                remote(
                                 user == null || isCut ? known : user,
+                                user == null ? before.isGuess() : owner.isGuess(),
                                 or(owner.program(), before.program()),
                                 or(owner.startMinutes(), before.startMinutes()))
                         .withRun(or(owner.run(), before.run())));
@@ -266,8 +281,9 @@ final class ProcessFields {
                     process.pid(),
                     process.type(),
                     process.memoryMiB(),
-                    GpuProcess.Owner.ofProgram(
+                    remote(
                                     user == null ? null : LongNames.whole(user, pods, i),
+                                    owner.isGuess(),
                                     owner.program(),
                                     i < starts.size() ? starts.get(i) : owner.startMinutes())
                             .withRun(i < runs.size() ? runs.get(i) : owner.run())));

@@ -70,6 +70,14 @@ class PersonalMessagesTest {
         assertThat(messages.getFirst().text()).contains("GPU 0 of ws7").endsWith("run this on ws7:\nkill 7");
     }
 
+    @Test
+    void guessedUserIsToldSoAndGetsNoKillCommand() {
+        ClusterView view = Views.view(1, PeopleTest.node("ws7", null, "anna?", "ben"));
+        List<Personal> messages = new PersonalMessages(view, List.of(), List.of()).all(List.of(idle()));
+        assertThat(messages.getFirst().text()).contains("only guessed").doesNotContain("kill");
+        assertThat(messages.getLast().text()).doesNotContain("guessed").endsWith("kill 7");
+    }
+
     /** The container is called as a person. */
     @Test
     void podsAndContainersGetNoMessage() {

@@ -1,5 +1,6 @@
 package org.corelink.feature.ending;
 
+import org.corelink.exec.ProcessUser.Evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.corelink.web.ProcessLine;
@@ -9,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EndCommandTest {
     private static final ProcessLine OF_ANNA =
-            new ProcessLine("4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", null, "");
+            new ProcessLine("4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", null, null);
 
     @Test
     void ownProcessHasACommand() {
@@ -26,5 +27,12 @@ class EndCommandTest {
     @ValueSource(strings = {"", "-oProxyCommand=x", "ws7; reboot", "ws7\nreboot", "$(reboot)", "ws 7", "ws7 "})
     void nameThatIsNoHostNameNeverReachesAShell(String name) {
         assertThat(new EndCommand("anna").of(OF_ANNA, name)).isEmpty();
+    }
+
+    @Test
+    void guessedOwnerGetsNoCommand() {
+        ProcessLine guessed = new ProcessLine(
+                "4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", null, Evidence.REMOTE_GUESS);
+        assertThat(new EndCommand("anna").of(guessed, "ws7")).isEmpty();
     }
 }

@@ -1,5 +1,8 @@
 package org.corelink.feature.ending;
 
+import org.corelink.exec.ProcessUser.Evidence;
+import org.corelink.feature.ending.KillRule.Verdict;
+import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
@@ -12,8 +15,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EndFormTest {
     private static final long FIRST_PERSON = 1_000;
 
-    private static ProcessLine process(RunningProcess running) {
-        return new ProcessLine("4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", running, "");
+    private static ProcessLine process(RunningProcess running, Evidence evidence) {
+        return new ProcessLine("4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", running, evidence);
+    }
+
+    private static Verdict judge(ProcessLine process, String user, boolean admin) {
+        return EndForm.judge(process, new KillRule(user, admin, FIRST_PERSON));
     }
 
     @ParameterizedTest
@@ -28,30 +35,42 @@ class EndFormTest {
     })
     void usersEndTheirOwnProcessesAndAdministratorsThoseOfPeople(
             String user, boolean admin, long uid, boolean allowed) {
-        ProcessLine process = process(new RunningProcess(4_711, uid, 99));
-        assertThat(EndForm.isAllowed(process, user, admin, FIRST_PERSON)).isEqualTo(allowed);
+        ProcessLine process = process(new RunningProcess(4_711, uid, 99), Evidence.UID);
+        assertThat(judge(process, user, admin)).isEqualTo(allowed ? Verdict.ALLOWED : Verdict.FORBIDDEN);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LABEL", "ROOTLESS_ENGINE"})
+    void usersKillProcessesInContainersThatAreProvenToBeTheirs(Evidence evidence) {
+        ProcessLine root = process(new RunningProcess(4_711, 0, 99), evidence);
+        assertThat(judge(root, "anna", false)).isEqualTo(Verdict.ALLOWED);
+        assertThat(judge(root, "ben", false)).isEqualTo(Verdict.FORBIDDEN);
+    }
+
+    /** Also covers evidence that is added later. */
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"UID", "LABEL", "ROOTLESS_ENGINE"})
+    void withoutProofOnlyAdminsKill(Evidence evidence) {
+        for (long uid : new long[] {0, 1_000, 100_000}) {
+            ProcessLine process = process(new RunningProcess(4_711, uid, 99), evidence);
+            assertThat(judge(process, "anna", false)).isEqualTo(Verdict.ONLY_GUESSED);
+            assertThat(judge(process, "ben", false)).isEqualTo(Verdict.FORBIDDEN);
+            assertThat(judge(process, "ben", true)).isEqualTo(Verdict.ALLOWED);
+            assertThat(process.userNote().startsWith("guess")).isEqualTo(evidence.isGuess());
+        }
     }
 
     @Test
-    void usersEndProcessesInTheirContainers() {
-        ProcessLine root = new ProcessLine(
-                "4711",
-                "compute",
-                "1 GiB",
-                "anna",
-                120L,
-                "train.py",
-                "n/a",
-                "c8d70c5b84b6",
-                new RunningProcess(4_711, 0, 99),
-                "owns the mounted folder");
-        assertThat(EndForm.isAllowed(root, "anna", false, FIRST_PERSON)).isTrue();
-        assertThat(EndForm.isAllowed(root, "ben", false, FIRST_PERSON)).isFalse();
+    void nameWithoutEvidenceGivesNoRight() {
+        assertThat(judge(process(new RunningProcess(4_711, 1_000, 99), null), "anna", false))
+                .isEqualTo(Verdict.FORBIDDEN);
     }
 
     @Test
     void aProcessOfAnotherNodeHasNoButton() {
-        assertThat(EndForm.isAllowed(process(null), "anna", true, FIRST_PERSON)).isFalse();
+        assertThat(judge(process(null, null), "anna", true)).isEqualTo(Verdict.FORBIDDEN);
     }
 
     @ParameterizedTest

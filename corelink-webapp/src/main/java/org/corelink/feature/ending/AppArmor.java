@@ -1,0 +1,31 @@
+package org.corelink.feature.ending;
+
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import org.corelink.exec.ProcFiles;
+
+/**
+ * The default AppArmor profiles of Docker and Podman only allow signals to processes with the same profile, whatever the capabilities of the
+ * sender. So CoreLink in a container can kill processes of other containers, but none of the host.
+ *
+ * @param proc the directory {@code /proc}
+ */
+record AppArmor(Path proc) {
+    static final AppArmor OF_HOST = new AppArmor(ProcFiles.PROC);
+
+    private static final Pattern ENGINE_DEFAULT =
+            Pattern.compile("(?:docker-default|containers-default-\\S++) \\(enforce\\)");
+
+    /** Whether the profile of this process forbids signals to that one. */
+    boolean blocksSignalsTo(long pid) {
+        String own = profile("self");
+        return ENGINE_DEFAULT.matcher(own).matches() && !own.equals(profile(Long.toString(pid)));
+    }
+
+    /** Since Linux 5.8, AppArmor has a directory of its own, because the shared file can belong to another security module. */
+    private String profile(String process) {
+        Path attributes = proc.resolve(process).resolve("attr");
+        String profile = ProcFiles.read(attributes.resolve("apparmor/current")).strip();
+        return profile.isEmpty() ? ProcFiles.read(attributes.resolve("current")).strip() : profile;
+    }
+}
