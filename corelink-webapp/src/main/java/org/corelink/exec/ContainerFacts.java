@@ -19,7 +19,8 @@ record ContainerFacts(JsonObject json) {
                     "\"imageId\":{{json .Image}}",
                     "\"created\":{{json .Created}}",
                     "\"user\":{{json .Config.User}}",
-                    "\"attached\":[{{json .Config.AttachStdin}},{{json .Config.AttachStdout}},{{json .Config.AttachStderr}}]",
+                    "\"attached\":[{{json .Config.AttachStdin}},{{json .Config.AttachStdout}},{{json"
+                            + " .Config.AttachStderr}}]",
                     "\"command\":{{json .Config.Cmd}}",
                     "\"labels\":{{json .Config.Labels}}",
                     "\"environment\":{{json .Config.Env}}",

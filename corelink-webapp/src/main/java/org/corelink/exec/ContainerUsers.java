@@ -1,13 +1,10 @@
 package org.corelink.exec;
 
-import java.util.stream.Stream;
-import java.time.Instant;
-import org.corelink.files.ForeignFile;
-import org.corelink.shared.JsonObject;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +16,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.files.BlockingThreads;
+import org.corelink.files.ForeignFile;
+import org.corelink.shared.JsonObject;
 
 /**
  * Finds the user of a container. Its user ids are not those of the host: id 1000 of an image is not the first account here. So only what is

@@ -114,7 +114,8 @@ record DockerRun(List<Map.Entry<String, String>> options, String image, List<Str
         return container.isAttached()
                 && !isDetached()
                 && image.equals(container.image())
-                && name().map(actual::equals).orElseGet(() -> GENERATED_NAME.matcher(actual).matches())
+                && name().map(actual::equals)
+                        .orElseGet(() -> GENERATED_NAME.matcher(actual).matches())
                 && (command.isEmpty() || command.equals(container.command()))
                 && values("-e", "--env").stream().allMatch(variable -> isSet(variable, container));
     }

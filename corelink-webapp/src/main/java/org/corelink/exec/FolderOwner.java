@@ -12,6 +12,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.corelink.files.BlockingThreads;
+import org.corelink.files.TimedReads;
+import org.corelink.files.UnansweredException;
 
 /**
  * The owner of a folder that users have chosen, which can be on a file server that does not answer.
@@ -22,6 +24,8 @@ import org.corelink.files.BlockingThreads;
 record FolderOwner(long uid, String name) {
     /** A file server that works answers sooner. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    private static final Path NAME_SERVICE = Path.of("/etc/nsswitch.conf");
 
     private static final ExecutorService THREADS = BlockingThreads.upTo(32, "folder-owner");
 
@@ -62,7 +66,14 @@ record FolderOwner(long uid, String name) {
 
     /** The same as {@link #of} for files that cannot hang. */
     static FolderOwner read(Path folder) throws IOException {
-        return new FolderOwner(
-                RunningProcess.ownerOf(folder), Files.getOwner(folder).getName());
+        long uid = RunningProcess.ownerOf(folder);
+        try {
+            return new FolderOwner(
+                    uid,
+                    TimedReads.call(NAME_SERVICE, () -> Files.getOwner(folder).getName()));
+        } catch (UnansweredException e) {
+            // A directory service is not responding. TimedReads has logged that.
+            return new FolderOwner(uid, Long.toString(uid));
+        }
     }
 }

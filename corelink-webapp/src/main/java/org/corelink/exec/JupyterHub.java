@@ -1,10 +1,10 @@
 package org.corelink.exec;
 
-import org.corelink.exec.ProcessUser.Evidence;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.corelink.exec.ProcessUser.Evidence;
 
 /** The users of JupyterHub. Those with an account on this host have the name of it. */
 final class JupyterHub {

@@ -1,10 +1,10 @@
 package org.corelink.exec;
 
-import org.corelink.exec.ProcessUser.Evidence;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.files.ForeignFile;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;

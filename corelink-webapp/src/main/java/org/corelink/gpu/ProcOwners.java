@@ -1,6 +1,5 @@
 package org.corelink.gpu;
 
-import org.corelink.exec.ProcessUser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,6 +14,7 @@ import org.corelink.exec.ContainerUsers;
 import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessAccount;
 import org.corelink.exec.ProcessContainer;
+import org.corelink.exec.ProcessUser;
 import org.corelink.exec.RunningProcess;
 import org.corelink.gpu.GpuProcess.Owner;
 import org.corelink.shared.Impure;
@@ -56,10 +56,11 @@ public final class ProcOwners {
 
     /** What was read about a process, and when. */
     private record Known(String startTime, Owner owner, Optional<ProcessContainer> container, long nanos) {
-        /** The name of a user is missing as long as a directory service does not answer. */
+        /** The name of a user is missing as long as a directory service does not answer, and the command while the process is stuck. */
         boolean isOutdated(long nowNanos) {
-            return owner.user() != null
-                    && (NUMBER.matcher(owner.user()).matches() || owner.isGuess())
+            boolean lacksName =
+                    owner.user() != null && NUMBER.matcher(owner.user()).matches();
+            return (lacksName || owner.isGuess() || owner.command() == null)
                     && nowNanos - nanos >= UNTIL_NAMED_AGAIN.toNanos();
         }
     }

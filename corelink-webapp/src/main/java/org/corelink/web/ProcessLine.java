@@ -102,7 +102,8 @@ public record ProcessLine(
     /** Who runs what: {@code "anna: train.py, vllm; ben: java"}. */
     static String users(List<ProcessLine> processes) {
         Map<String, Set<String>> programs = new LinkedHashMap<>();
-        processes.forEach(process -> programs.computeIfAbsent(process.user + (process.isGuess() ? " (guess)" : ""), _ -> new LinkedHashSet<>())
+        processes.forEach(process -> programs.computeIfAbsent(
+                        process.user + (process.isGuess() ? " (guess)" : ""), _ -> new LinkedHashSet<>())
                 .add(process.program));
         return programs.isEmpty()
                 ? "no process"

@@ -1,7 +1,5 @@
 package org.corelink.cluster;
 
-import org.corelink.exec.ProcessUser;
-import org.corelink.exec.ProcessUser.Evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
@@ -9,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.corelink.cluster.People.Person;
+import org.corelink.exec.ProcessUser;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.gossip.MemberState;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
@@ -55,7 +55,8 @@ public class PeopleTest {
     @Test
     void gpusOnWhichAUserIsOnlyGuessedAreCounted() {
         People people = People.of(
-                Views.view(1, node("a", null, "anna?", "ben"), node("b", null, "anna?", "anna"), node("c", null, "anna")),
+                Views.view(
+                        1, node("a", null, "anna?", "ben"), node("b", null, "anna?", "anna"), node("c", null, "anna")),
                 NOW);
         assertThat(people.people()).extracting(Person::gpus).containsExactly(3, 1);
         assertThat(people.people()).extracting(Person::guessedGpus).containsExactly(1, 0);

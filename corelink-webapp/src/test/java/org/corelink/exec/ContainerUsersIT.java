@@ -116,7 +116,8 @@ class ContainerUsersIT {
         assertThat(ProcessAccount.find(proc.resolve("6"))).contains(new ProcessUser(anna.name(), Evidence.UID));
         assertThat(ProcessAccount.find(process(7, 6, 54_321, "/user.slice")))
                 .contains(new ProcessUser(anna.name(), Evidence.PARENT));
-        assertThat(ProcessAccount.find(process(7, 1, 61_200, "/system.slice/jupyter-" + anna.name() + "-singleuser.service")))
+        assertThat(ProcessAccount.find(
+                        process(7, 1, 61_200, "/system.slice/jupyter-" + anna.name() + "-singleuser.service")))
                 .contains(new ProcessUser(anna.name(), Evidence.JUPYTERHUB_NAME));
     }
 }

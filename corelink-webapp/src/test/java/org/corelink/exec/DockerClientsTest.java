@@ -25,10 +25,11 @@ class DockerClientsTest {
         Files.writeString(
                 client.resolve("stat"),
                 "7 (docker) S" + " 1".repeat(18) + " " + (CREATED_SECONDS - secondsBefore) * 100 + " 5 5\n");
-        ContainerFacts container = new ContainerFacts(JsonObject.read("""
-            {"name":"/%s","image":"work","created":"%s","attached":[false,%b,false],
-             "command":["python","train.py"],"environment":["GPU=1"]}\
-            """.formatted(name, BOOT.plusSeconds(CREATED_SECONDS), isAttached)));
+        ContainerFacts container =
+                new ContainerFacts(JsonObject.read("""
+                    {"name":"/%s","image":"work","created":"%s","attached":[false,%b,false],
+                     "command":["python","train.py"],"environment":["GPU=1"]}\
+                    """.formatted(name, BOOT.plusSeconds(CREATED_SECONDS), isAttached)));
         return !new DockerClients(proc, BOOT).of(container).isEmpty();
     }
 

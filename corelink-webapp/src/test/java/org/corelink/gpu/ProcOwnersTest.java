@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.ContainerUsers;
 import org.corelink.exec.Pods;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.RunningProcess;
 import org.corelink.gpu.GpuProcess.Owner;
@@ -97,7 +97,11 @@ class ProcOwnersTest {
     void aProcessInAContainerBelongsToItsUser() throws IOException {
         process(7, "x\0", "0::/system.slice/docker-" + ID + ".scope\n", 100);
         ContainerUsers users = new ContainerUsers(
-                (command, _) -> new ProgramResult.Ended(command, 0, command.argv().contains("image") ? "{}" : "{\"labels\":{\"corelink.user\":\"daemon\"}}", ""),
+                (command, _) -> new ProgramResult.Ended(
+                        command,
+                        0,
+                        command.argv().contains("image") ? "{}" : "{\"labels\":{\"corelink.user\":\"daemon\"}}",
+                        ""),
                 Runnable::run,
                 new Pods(proc));
         Owner owner = new ProcOwners(proc, () -> 0, users).owner(7);

@@ -217,7 +217,8 @@ class NodeSheetTest {
         assertThat(full.gpus().getFirst().users()).isEqualTo("anna: train.py");
         List<ProcessLine> lines = Stream.of("anna|train.py", "anna|vllm", "anna|vllm", "ben|java", "n/a|n/a")
                 .map(line -> line.split("\\|", -1))
-                .map(parts -> new ProcessLine("1", "compute", "n/a", parts[0], null, parts[1], "n/a", "n/a", null, null))
+                .map(parts ->
+                        new ProcessLine("1", "compute", "n/a", parts[0], null, parts[1], "n/a", "n/a", null, null))
                 .toList();
         assertThat(ProcessLine.users(lines)).isEqualTo("anna: train.py, vllm; ben: java; n/a");
         assertThat(ProcessLine.users(List.of())).isEqualTo("no process");

@@ -38,7 +38,8 @@ record PersonalMessages(ClusterView view, List<RunStatus> runs, List<RunStatus> 
     private static final long SECONDS_PER_START = Duration.ofMinutes(10).toSeconds();
 
     /** Replaces any command that kills the process. */
-    private static final String GUESSED = "CoreLink only guessed that this is yours. Check that it is before you stop it.";
+    private static final String GUESSED =
+            "CoreLink only guessed that this is yours. Check that it is before you stop it.";
 
     /**
      * A message.

@@ -29,7 +29,9 @@ public class EndCommand {
 
     /** The command for a process; empty if it is not the person's own, if that is only a guess, or the name of its node is no host name. */
     public String of(ProcessLine process, String host) {
-        return process.user().equals(user) && !process.isGuess() && HOST_NAME.matcher(host).matches()
+        return process.user().equals(user)
+                        && !process.isGuess()
+                        && HOST_NAME.matcher(host).matches()
                 ? "ssh " + host + " kill " + process.pid()
                 : "";
     }

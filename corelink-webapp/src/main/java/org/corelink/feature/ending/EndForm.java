@@ -1,6 +1,5 @@
 package org.corelink.feature.ending;
 
-import org.corelink.feature.ending.KillRule.Verdict;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.inject.Inject;
 import jakarta.inject.Named;
@@ -15,6 +14,7 @@ import org.corelink.auth.Role;
 import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.exec.RunningProcess;
 import org.corelink.feature.ending.EndedProcess.EndedLine;
+import org.corelink.feature.ending.KillRule.Verdict;
 import org.corelink.web.ProcessLine;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,5 @@
 package org.corelink.feature.ending;
 
-import org.corelink.exec.ProcessUser.Evidence;
-import org.corelink.feature.ending.KillRule.Verdict;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.util.List;
@@ -17,7 +15,9 @@ import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
 import org.corelink.exec.ProcFiles;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.RunningProcess;
+import org.corelink.feature.ending.KillRule.Verdict;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuProcess.Owner;
 import org.corelink.gpu.ProcOwners;

@@ -113,7 +113,15 @@ public record Run(
         private RunGpu with(RunGpu other) {
             Set<Long> all = new HashSet<>(processes);
             all.addAll(other.processes);
-            return new RunGpu(key, host, utilization, watts, memoryUtilization, all, isShared, isUserGuessed || other.isUserGuessed);
+            return new RunGpu(
+                    key,
+                    host,
+                    utilization,
+                    watts,
+                    memoryUtilization,
+                    all,
+                    isShared,
+                    isUserGuessed || other.isUserGuessed);
         }
     }
 
@@ -168,7 +176,7 @@ public record Run(
                         .anyMatch(other -> other.type() != GpuProcess.Type.GRAPHICS
                                 && !(program.equals(other.owner().program())
                                         && user.equals(other.owner().user()))),
- process.owner().isGuess());
+                process.owner().isGuess());
         String job = node.state().host().reservations().of(gpu.index()).stream()
                 .filter(each -> each.isOfSlurm() && each.user().equals(user))
                 .map(Reservation::purpose)

@@ -1,12 +1,12 @@
 package org.corelink.node.wire;
 
-import org.corelink.exec.ProcessUser;
-import org.corelink.exec.ProcessUser.Evidence;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
+import org.corelink.exec.ProcessUser;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuProcess;

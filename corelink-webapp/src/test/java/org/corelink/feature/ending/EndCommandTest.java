@@ -1,8 +1,8 @@
 package org.corelink.feature.ending;
 
-import org.corelink.exec.ProcessUser.Evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.web.ProcessLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,16 +1,16 @@
 package org.corelink.feature.ending;
 
-import org.corelink.exec.ProcessUser.Evidence;
-import org.corelink.feature.ending.KillRule.Verdict;
-import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.RunningProcess;
+import org.corelink.feature.ending.KillRule.Verdict;
 import org.corelink.web.ProcessLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class EndFormTest {
     private static final long FIRST_PERSON = 1_000;

@@ -24,7 +24,9 @@ class ProcessFieldsTest {
     private static final long NOW = 1_795_442_639_100L;
 
     private static final List<Owner> OWNERS = List.of(
-            owner("train.py", Evidence.DOCKER_CLIENT), owner("train.py", Evidence.LABEL), owner(null, Evidence.MOUNTED));
+            owner("train.py", Evidence.DOCKER_CLIENT),
+            owner("train.py", Evidence.LABEL),
+            owner(null, Evidence.MOUNTED));
 
     private static Owner owner(String program, Evidence evidence) {
         return Owner.ofProgram(null, program, 7L).of(new ProcessUser("anna", evidence));
@@ -36,7 +38,8 @@ class ProcessFieldsTest {
         List<GpuProcess> processes = IntStream.range(0, OWNERS.size())
                 .mapToObj(place -> new GpuProcess(100 + place, GpuProcess.Type.COMPUTE, 1, OWNERS.get(place)))
                 .toList();
-        GpuReading reading = new GpuReading(gpu.reading().values(), gpu.reading().throttleReasons(), processes);
+        GpuReading reading =
+                new GpuReading(gpu.reading().values(), gpu.reading().throttleReasons(), processes);
         return node.with(List.of(new Gpu(gpu.inventory(), reading, gpu.condition())), null);
     }
 
@@ -49,7 +52,9 @@ class ProcessFieldsTest {
     private static void assertGuessesAreMarked(List<GpuProcess> processes) {
         List<Owner> owners = processes.stream().map(GpuProcess::owner).toList();
         assertThat(owners).extracting(Owner::user).containsOnly("anna");
-        assertThat(owners).extracting(Owner::evidence).containsExactly(Evidence.REMOTE_GUESS, null, Evidence.REMOTE_GUESS);
+        assertThat(owners)
+                .extracting(Owner::evidence)
+                .containsExactly(Evidence.REMOTE_GUESS, null, Evidence.REMOTE_GUESS);
     }
 
     @Test
@@ -66,7 +71,8 @@ class ProcessFieldsTest {
 
     @Test
     void markStaysWithAUserFromAnEarlierPayload() throws Exception {
-        StateDraft joined = ProcessFields.joined(draft(List.of(ProcessFields.PROCESSES)), ProcessFields.joined(draft(ProcessFields.ALL), null));
+        StateDraft joined = ProcessFields.joined(
+                draft(List.of(ProcessFields.PROCESSES)), ProcessFields.joined(draft(ProcessFields.ALL), null));
         assertGuessesAreMarked(Objects.requireNonNull(ProcessFields.in(joined, 0)));
     }
 }
