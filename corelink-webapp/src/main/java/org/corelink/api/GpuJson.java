@@ -1,6 +1,7 @@
 package org.corelink.api;
 
 import org.corelink.cluster.NodeView;
+import org.corelink.gpu.Availability;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuInventory;
 import org.corelink.gpu.GpuInventory.GpuIdentity;
@@ -29,11 +30,16 @@ final class GpuJson {
      */
     static void write(JsonFields json, Gpu gpu, NodeView view) {
         NodeState node = view.state();
+        Availability availability = view.availability(gpu);
         json.number("index", gpu.index())
                 .text("model", gpu.model())
                 .text("state", EnumWords.of(gpu.condition().state()))
                 .text("reason", gpu.condition().reason())
-                .flag("free", Snapshot.isLive(view) ? (Boolean) view.isFree(gpu) : null);
+                .flag("free", Snapshot.isLive(view) ? (Boolean) availability.isFree() : null)
+                .text("availability", EnumWords.of(availability.state()))
+                .texts(
+                        "availabilityReasons",
+                        availability.reasons().stream().map(EnumWords::of).toList());
         identity(json, gpu.inventory().identity());
         inventory(json, gpu.inventory());
         reading(json, gpu.reading());

@@ -2,6 +2,7 @@ package org.corelink.api;
 
 import io.prometheus.metrics.model.snapshots.Labels;
 import org.corelink.api.ClusterMetrics.Families;
+import org.corelink.gpu.Availability;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuInventory.GpuIdentity;
 import org.corelink.gpu.GpuMetric;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class GpuMetrics {
     private GpuMetrics() {}
 
-    static void add(Families families, Labels labels, Gpu gpu, boolean isFree) {
+    static void add(Families families, Labels labels, Gpu gpu, Availability availability) {
         families.info("corelink_gpu", "Model, ids and driver of the GPU", labels.merge(identity(gpu)));
         families.gauge(
                 "corelink_gpu_working",
@@ -23,9 +24,15 @@ final class GpuMetrics {
                 gpu.condition().isWorking());
         families.gauge(
                 "corelink_gpu_free",
-                "Whether the GPU is free: it works, has no compute process, and was used less than 5 % for a minute",
+                "Whether the GPU is free: it works, is not reserved, and is known to have been unused for a minute",
                 labels,
-                isFree);
+                availability.isFree());
+        families.gauge(
+                "corelink_gpu_busy",
+                "Whether the GPU is in use, allocated or reserved. If it is neither free nor busy, its availability is"
+                        + " unknown",
+                labels,
+                availability.state() == Availability.State.BUSY);
         gpu.reading().values().forEach((metric, value) -> add(families, labels, metric, value));
         pcie(families, labels, "now", gpu.inventory().pcie().now());
         pcie(families, labels, "bottleneck", gpu.bottleneck());

@@ -57,6 +57,7 @@ final class NodeJson {
         json.objects("problems", node.problems(), NodeJson::problem)
                 .objects("remarks", node.log().notes(), NodeJson::problem)
                 .text("gpuProblem", state.gpuProblem())
+                .flag("starting", !state.hasReadGpus())
                 .objects("gpus", state.gpus(), (fields, gpu) -> GpuJson.write(fields, gpu, node));
     }
 

@@ -37,7 +37,7 @@ final class NodeMetrics {
             metrics.certificate(node.state().host().alerts().certificateEnd());
             metrics.labels();
             for (Gpu gpu : node.state().gpus()) {
-                GpuMetrics.add(families, labelsOf(node, gpu), gpu, node.isFree(gpu));
+                GpuMetrics.add(families, labelsOf(node, gpu), gpu, node.availability(gpu));
             }
         }
     }

@@ -167,7 +167,7 @@ public final class Column implements Comparable<Column> {
             "reserved",
             Shown.OPTIONAL,
             false,
-            Words.of(row -> row.reservation() == null ? null : row.reservation().user()),
+            new Words(row -> row.holders().isEmpty() ? null : row.holders(), List.of(), null),
             GpuCells::reserved);
 
     /** The users and programs on the GPU: all processes of a run have the same. */
@@ -189,9 +189,8 @@ public final class Column implements Comparable<Column> {
     public static final Column MEMORY_FREE = ofMetrics(
             "memfree",
             Shown.OPTIONAL,
-            Amount.of(Unit.MEMORY, row -> number(GpuCells.freeMiB(row.reading())))
-                    .shareOf(value(GpuMetric.MEMORY_TOTAL)),
-            reading -> Quantity.part(GpuCells.freeMiB(reading), reading.memoryTotalMiB()),
+            Amount.of(Unit.MEMORY, row -> number(row.reading().memoryFreeMiB())).shareOf(value(GpuMetric.MEMORY_TOTAL)),
+            reading -> Quantity.part(reading.memoryFreeMiB(), reading.memoryTotalMiB()),
             GpuMetric.MEMORY_USED,
             GpuMetric.MEMORY_TOTAL,
             GpuMetric.HOST_MEMORY_USED);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuProcess;
@@ -121,52 +122,75 @@ final class GpuCells {
         return Cell.of(String.join(", ", row.programs())).withHint(String.join(", ", row.runs()));
     }
 
-    /** Who uses the GPU: {@code "anna, ben"}, or {@code "free"}. A flag names who has reserved it, if that is somebody else. */
+    /** Who uses the GPU: {@code "anna, ben"}, {@code "free"}, or why it is not. A flag names who else has reserved it. */
     static Cell users(Row row) {
         Cell users = processUsers(row);
-        Reservation reservation = row.reservation();
-        if (reservation == null) {
+        List<String> names = row.users();
+        List<Reservation> known = row.reservations().stream()
+                .filter(each -> !each.isUnidentified())
+                .toList();
+        if (known.isEmpty()) {
             return users;
         }
-        String flag = FLAG + " " + reservation.user();
-        String text = row.users().isEmpty()
-                ? flag
-                : row.users().equals(List.of(reservation.user())) ? users.text() : users.text() + " " + flag;
+        String others = known.stream()
+                .map(Reservation::user)
+                .filter(user -> !names.contains(user))
+                .distinct()
+                .collect(Collectors.joining(", "));
+        String flag = others.isEmpty() ? "" : FLAG + " " + others;
+        String text = names.isEmpty() ? flag : (users.text() + " " + flag).strip();
         return Cell.of(text).withHint("reserved for " + reserved(row).text());
     }
 
     /** For whom the GPU is reserved: {@code "anna until 18:00, unused since 14:10"}. The hint has the purpose. */
     static Cell reserved(Row row) {
-        Reservation reservation = row.reservation();
-        if (reservation == null) {
-            return Cell.NONE;
-        }
+        List<Reservation> all = row.reservations();
+        return all.isEmpty()
+                ? Cell.NONE
+                : Cell.of(all.stream().map(GpuCells::describe).distinct().collect(Collectors.joining("; ")))
+                        .withHint(all.stream()
+                                .map(Reservation::purpose)
+                                .distinct()
+                                .collect(Collectors.joining("; ")));
+    }
+
+    private static String describe(Reservation reservation) {
         String end = reservation.end() == null ? "" : " until " + Quantity.time(reservation.end());
         String unused =
                 reservation.unusedSince() == null ? "" : ", unused since " + Quantity.time(reservation.unusedSince());
-        return Cell.of(reservation.user() + end + unused).withHint(reservation.purpose());
+        return reservation.user() + end + unused;
     }
 
     private static Cell processUsers(Row row) {
-        if (row.gpu() == null) {
-            return Cell.NONE;
-        }
         List<String> users = row.users();
-        if (users.isEmpty() && row.isFree()) {
-            return Cell.of("free");
+        if (!users.isEmpty()) {
+            return Cell.of(String.join(", ", users));
         }
-        return users.isEmpty() ? withoutUser(row.reading().processes()) : Cell.of(String.join(", ", users));
+        return row.availability()
+                .map(found ->
+                        found.reason().map(reason -> withoutUser(row, reason)).orElse(Cell.of("free")))
+                .orElse(Cell.NONE);
     }
 
-    private static Cell withoutUser(@Nullable List<GpuProcess> processes) {
-        if (processes == null) {
-            return UNKNOWN_USER;
-        }
+    private static Cell withoutUser(Row row, Reason reason) {
+        List<GpuProcess> processes = row.reading().processes();
         String ended = GpuProcess.Owner.ENDED.program();
-        return processes.stream()
-                        .anyMatch(process -> Objects.equals(process.owner().program(), ended))
-                ? Cell.of(String.valueOf(ended))
-                : Cell.NONE;
+        if (processes != null
+                && processes.stream()
+                        .anyMatch(process -> Objects.equals(process.owner().program(), ended))) {
+            return Cell.of(String.valueOf(ended));
+        }
+        return switch (reason) {
+            case NODE_OFFLINE, PROCESS, FAULT, UNSPECIFIED -> processes == null ? UNKNOWN_USER : Cell.NONE;
+            case JOB, RESERVED -> Cell.of(FLAG + " reserved").withHint(reason.describe());
+            case UNLISTED_LOAD, UNLISTED_MEMORY -> Cell.of("in use").withHint(reason.describe());
+            case RECENT_USE -> Cell.of("just used").withHint(reason.describe());
+            case NO_DATA -> Cell.of("unknown").withHint(reason.describe());
+            case UNIDENTIFIED_JOB -> {
+                String details = reserved(row).hint();
+                yield Cell.of("unknown").withHint(details.isEmpty() ? reason.describe() : details);
+            }
+        };
     }
 
     /** For how long the oldest process runs: {@code "3 d 4 h"}. */
@@ -175,12 +199,5 @@ final class GpuCells {
         boolean none = row.gpu() == null
                 || (seconds == null && List.of().equals(row.reading().processes()));
         return none ? Cell.NONE : Quantity.duration(seconds);
-    }
-
-    /** MiB that nobody uses. */
-    static @Nullable Integer freeMiB(GpuReading reading) {
-        Integer used = reading.isMemoryShared() ? reading.value(GpuMetric.HOST_MEMORY_USED) : reading.memoryUsedMiB();
-        Integer total = reading.memoryTotalMiB();
-        return used == null || total == null || used > total ? null : (Integer) (total - used);
     }
 }

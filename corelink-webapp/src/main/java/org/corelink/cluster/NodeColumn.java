@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSample;
@@ -40,6 +42,8 @@ public record NodeColumn(String key, Function<NodeView, Cell> cell, Function<Nod
 
     /** Marks a reserved GPU that nobody uses. */
     public static final String RESERVED = GpuCells.FLAG;
+
+    private static final Set<Reason> KEPT = Set.of(Reason.JOB, Reason.RESERVED);
 
     private static final String UNKNOWN = "?";
     private static final String OUTDATED = "–";
@@ -164,11 +168,15 @@ public record NodeColumn(String key, Function<NodeView, Cell> cell, Function<Nod
         if (problem != null && problem.kind().state().equals("hot") && celsius != null) {
             return celsius + HOT;
         }
-        if (row.isFree()) {
+        Availability availability = row.node().availability(gpu);
+        if (availability.isFree()) {
             return "free";
         }
-        if (row.reservation() != null && row.users().isEmpty()) {
+        if (row.isKept() || availability.reason().filter(KEPT::contains).isPresent()) {
             return RESERVED;
+        }
+        if (row.isCurrent() && availability.state() == Availability.State.UNKNOWN) {
+            return UNKNOWN;
         }
         Integer percent = gpu.reading().utilizationPercent();
         return row.isIdle()

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Objects;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.FreeGpu;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.node.NodeState;
 import org.corelink.problem.Observation;
@@ -157,16 +158,21 @@ public record NodeView(
     }
 
     /**
-     * Whether a GPU of this node can be given to somebody: the node is online, and neither a program, a reservation nor a problem occupies the GPU.
-     * What is unknown is not free.
+     * Whether a GPU of this node is free, busy or unknown, and why. This is the only place that decides it: pages, search, API, metrics,
+     * {@code --run}, {@code --fits} and {@code --may-restart} all ask here.
      */
-    public boolean isFree(Gpu gpu) {
-        return membership == MemberState.ONLINE && FreeGpu.isFree(gpu) && isUsable(gpu);
+    public Availability availability(Gpu gpu) {
+        Availability found = state.host().reservations().availability(gpu);
+        for (Problem problem : problems()) {
+            found = membership == MemberState.ONLINE && problem.isOccupying(gpu.index())
+                    ? found.with(Reason.FAULT)
+                    : found;
+        }
+        return membership == MemberState.ONLINE ? found : found.with(Reason.NODE_OFFLINE);
     }
 
-    /** Whether a program could use the GPU if nobody else did: no problem prevents that. */
-    public boolean isUsable(Gpu gpu) {
-        return problems().stream().noneMatch(problem -> problem.isOccupying(gpu.index()));
+    public boolean isFree(Gpu gpu) {
+        return availability(gpu).isFree();
     }
 
     /** {@code "GPU 3 lost"}; a node that is not visible has its time too: {@code "down since 2026-12-20T03:12Z"}. */

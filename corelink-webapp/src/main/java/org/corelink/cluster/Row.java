@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.exec.Pods;
 import org.corelink.gossip.MemberState;
+import org.corelink.gpu.Availability;
 import org.corelink.gpu.FreeGpu;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
@@ -59,7 +60,7 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
                 && node.nameTaken() == before.node.nameTaken()
                 && node.state().gpuProblem() == null
                 && before.node.state().gpuProblem() == null
-                && Objects.equals(reservation(), before.reservation())
+                && reservations().equals(before.reservations())
                 && problem().equals(before.problem())
                 && (node.state()
                                 .host()
@@ -71,6 +72,16 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     public boolean isCurrent() {
         return node.membership() == MemberState.ONLINE;
+    }
+
+    /** The availability of the GPU; empty for a row without one. */
+    public Optional<Availability> availability() {
+        return Optional.ofNullable(gpu).map(node::availability);
+    }
+
+    /** Whether the row has a GPU in this state. */
+    public boolean is(Availability.State state) {
+        return gpu != null && node.availability(gpu).state() == state;
     }
 
     public boolean isFree() {
@@ -105,11 +116,19 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
         return problem().map(problem -> problem.kind().severity()).orElse(0);
     }
 
-    /** The reservation of the GPU; null for none. */
-    public @Nullable Reservation reservation() {
-        return gpu == null
-                ? null
-                : node.state().host().reservations().of(gpu.index()).orElse(null);
+    /** The reservations of the GPU. Jobs and pods can share one. */
+    public List<Reservation> reservations() {
+        return gpu == null ? List.of() : node.state().host().reservations().on(gpu.index());
+    }
+
+    /** For whom the GPU is reserved, each once. */
+    public List<String> holders() {
+        return reservations().stream().map(Reservation::user).distinct().toList();
+    }
+
+    /** Whether the GPU is reserved or allocated, and has no known user. */
+    public boolean isKept() {
+        return users().isEmpty() && reservations().stream().anyMatch(each -> !each.isUnidentified());
     }
 
     /** Who computes on the GPU, each once; empty if that is nobody, or unknown. */

@@ -6,6 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.GpuInventory.MigPartition.Instance;
 import org.corelink.gpu.PcieLink.PcieLinks;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param inventory what it is
  * @param reading the newest sample; {@link GpuReading#UNKNOWN} where there is none
  * @param condition whether it works
- * @param free whether it is free, as its node has decided; null if the node does not publish this: see {@link FreeGpu}
+ * @param reported its availability as its source or node reports it; null if they report none: see {@link FreeGpu}
  */
 public record Gpu(
         GpuInventory inventory,
         GpuReading reading,
         GpuCondition condition,
-        @Nullable Boolean free) {
+        @Nullable Availability reported) {
     /** A GPU of which nobody has decided whether it is free. */
     public Gpu(GpuInventory inventory, GpuReading reading, GpuCondition condition) {
         this(inventory, reading, condition, null);
@@ -64,12 +65,12 @@ public record Gpu(
     /** The same card with nothing but what the table of the cluster shows: a change of anything else can wait. */
     public Gpu inTable() {
         GpuReading columns = GpuReading.of(reading::value);
-        return new Gpu(GpuInventory.of(index(), model(), bottleneck()), columns, condition, free);
+        return new Gpu(GpuInventory.of(index(), model(), bottleneck()), columns, condition, reported);
     }
 
     /** This GPU, with the inventory of a former state if it is the same: it seldom changes, and a console knows thousands. */
     public Gpu after(Gpu former) {
-        return inventory.equals(former.inventory) ? new Gpu(former.inventory, reading, condition, free) : this;
+        return inventory.equals(former.inventory) ? new Gpu(former.inventory, reading, condition, reported) : this;
     }
 
     /**
@@ -105,16 +106,21 @@ public record Gpu(
                 ? null
                 : Collections.nCopies(
                         part.processes(), new GpuProcess(0, GpuProcess.Type.COMPUTE, null, GpuProcess.Owner.UNKNOWN));
+        // A fault concerns all parts. Everything else follows from the part's own values.
+        Availability inherited = reported != null && reported.has(Reason.FAULT) ? Availability.of(Reason.FAULT) : null;
         return new Gpu(
-                inventory.part(part), new GpuReading(values, reading.throttleReasons(), processes), condition, null);
+                inventory.part(part),
+                new GpuReading(values, reading.throttleReasons(), processes),
+                condition,
+                inherited);
     }
 
     public Gpu withIndex(int index) {
-        return new Gpu(inventory.withIndex(index), reading, condition, free);
+        return new Gpu(inventory.withIndex(index), reading, condition, reported);
     }
 
     public Gpu withModel(String model) {
-        return new Gpu(inventory.with(model, inventory.pcie()), reading, condition, free);
+        return new Gpu(inventory.with(model, inventory.pcie()), reading, condition, reported);
     }
 
     /** The same card with one value more. */
@@ -126,24 +132,30 @@ public record Gpu(
     }
 
     public Gpu with(GpuReading newReading) {
-        return new Gpu(inventory, newReading, condition, free);
+        return new Gpu(inventory, newReading, condition, reported);
     }
 
     public Gpu withPcie(PcieLinks pcie) {
-        return new Gpu(inventory.with(inventory.model(), pcie), reading, condition, free);
+        return new Gpu(inventory.with(inventory.model(), pcie), reading, condition, reported);
     }
 
-    /** The same GPU, free or not; null if that is unknown. */
-    public Gpu withFree(@Nullable Boolean isFree) {
-        return new Gpu(inventory, reading, condition, isFree);
+    /** The same GPU, reported as free, or as not free without a reason. */
+    public Gpu withFree(boolean isFree) {
+        return with(isFree ? Availability.FREE : Availability.of(Reason.UNSPECIFIED));
+    }
+
+    /** The same GPU, reported with this availability. */
+    public Gpu with(Availability availability) {
+        return new Gpu(inventory, reading, condition, availability);
     }
 
     public Gpu withoutProcesses() {
-        return new Gpu(inventory, new GpuReading(reading.values(), reading.throttleReasons(), null), condition, free);
+        return new Gpu(
+                inventory, new GpuReading(reading.values(), reading.throttleReasons(), null), condition, reported);
     }
 
     /** The same GPU with unknown readings, which is not free. */
     public Gpu withoutReading() {
-        return new Gpu(inventory.atRest(), GpuReading.UNKNOWN, condition, false);
+        return new Gpu(inventory.atRest(), GpuReading.UNKNOWN, condition, Availability.of(Reason.NO_DATA));
     }
 }

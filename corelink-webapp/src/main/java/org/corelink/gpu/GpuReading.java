@@ -124,6 +124,13 @@ public record GpuReading(
         return values.containsKey(GpuMetric.NUMA_NODE);
     }
 
+    /** Memory that nobody uses, MiB. Shared memory is also used by the CPU. */
+    public @Nullable Integer memoryFreeMiB() {
+        Integer used = isMemoryShared() ? value(GpuMetric.HOST_MEMORY_USED) : memoryUsedMiB();
+        Integer total = memoryTotalMiB();
+        return used == null || total == null || used > total ? null : (Integer) (total - used);
+    }
+
     public @Nullable Integer temperatureCelsius() {
         return value(GpuMetric.TEMPERATURE);
     }

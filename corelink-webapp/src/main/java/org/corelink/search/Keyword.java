@@ -9,9 +9,9 @@ import java.util.Set;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.Row;
 import org.corelink.gossip.MemberState;
-import org.corelink.gpu.Gpu;
+import org.corelink.gpu.Availability.Reason;
+import org.corelink.gpu.Availability.State;
 import org.corelink.node.NodeMetric;
-import org.corelink.node.reservation.Reservation;
 import org.corelink.problem.ProblemKind;
 import org.corelink.shared.EnumWords;
 
@@ -34,8 +34,10 @@ enum Keyword {
     WAITING,
     /** The GPU is reserved. */
     RESERVED,
-    /** The GPU works, and is neither free nor kept for somebody. */
+    /** The GPU works, and is in use. */
     BUSY,
+    /** It is unknown whether the GPU of an online node could be used. */
+    UNKNOWN,
     /** The GPU, or the driver of its node, does not work. */
     LOST("broken", "faulty", "dead"),
     /** The node is down. */
@@ -44,7 +46,7 @@ enum Keyword {
     OFFLINE("unreachable");
 
     /** Were searched as text before they had a meaning, and still find such names. */
-    private static final Set<Keyword> ALSO_TEXT = EnumSet.of(BUSY, STALLED, WAITING, LOST, DOWN, OFFLINE);
+    private static final Set<Keyword> ALSO_TEXT = EnumSet.of(BUSY, UNKNOWN, STALLED, WAITING, LOST, DOWN, OFFLINE);
 
     /** The state of a GPU or a driver that does not work, in the table of problems. */
     private static final String BROKEN = "broken";
@@ -72,7 +74,6 @@ enum Keyword {
     }
 
     private boolean applies(Row row, SearchContext context) {
-        Gpu gpu = row.gpu();
         return switch (this) {
             case FREE -> row.isFree();
             case IDLE -> row.isCurrent() && row.isIdle();
@@ -80,12 +81,17 @@ enum Keyword {
             case LOST -> has(BROKEN, row);
             case STALLED -> row.problems().anyMatch(problem -> problem.kind() == ProblemKind.RUN_STALLED);
             case WAITING -> row.isCurrent() && isAwaited(row);
-            case BUSY -> gpu != null && row.isCurrent() && !has(BROKEN, row) && !row.isFree() && !isKept(row);
+            case BUSY -> row.is(State.BUSY) && !has(BROKEN, row) && !row.isKept();
+            case UNKNOWN -> row.isCurrent() && row.is(State.UNKNOWN);
             case DOWN -> row.node().membership() == MemberState.DOWN;
             case OFFLINE -> !row.isCurrent();
             case MINE -> context.user() != null && isOf(context.user(), row);
             case PROBLEM -> row.problems().findAny().isPresent();
-            case RESERVED -> row.reservation() != null;
+            case RESERVED ->
+                !row.reservations().isEmpty()
+                        || row.availability()
+                                .filter(found -> found.has(Reason.JOB) || found.has(Reason.RESERVED))
+                                .isPresent();
         };
     }
 
@@ -98,15 +104,9 @@ enum Keyword {
         return commands != null && commands > 0;
     }
 
-    private static boolean isKept(Row row) {
-        return row.reservation() != null && row.users().isEmpty();
-    }
-
     /** Whether a process of the user runs on the GPU, or it is reserved for the user. */
     private static boolean isOf(String user, Row row) {
-        Reservation reservation = row.reservation();
-        return row.users().contains(user)
-                || (reservation != null && reservation.user().equals(user));
+        return row.users().contains(user) || row.holders().contains(user);
     }
 
     /** The columns whose changes change the result. */
@@ -115,7 +115,7 @@ enum Keyword {
             case FREE -> Set.of(Column.FREE);
             case IDLE -> Set.of(Column.UTILIZATION);
             case HOT, PROBLEM, LOST, STALLED -> Set.of(Column.TROUBLE);
-            case BUSY -> Set.of(Column.USER);
+            case BUSY, UNKNOWN -> Set.of(Column.USER);
             case DOWN, OFFLINE -> Set.of(Column.STATE);
             case MINE -> Set.of(Column.USER, Column.RESERVED);
             // The line of a node becomes shorter when a command gets its GPUs.

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.MemberState;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuReading;
 import org.corelink.node.reservation.Reservation;
@@ -87,17 +89,19 @@ public record ModelRoom(
     private static Optional<Space> space(NodeView node, Gpu gpu) {
         GpuReading reading = gpu.reading();
         Integer total = reading.memoryTotalMiB();
-        if (total == null || !node.isUsable(gpu)) {
+        Availability availability = node.availability(gpu);
+        if (total == null || availability.has(Reason.FAULT) || availability.has(Reason.UNIDENTIFIED_JOB)) {
             return Optional.empty();
         }
-        if (node.isFree(gpu)) {
-            return Optional.of(new Space(gpu, total - Objects.requireNonNullElse(reading.memoryUsedMiB(), 0), null));
+        if (availability.isFree()) {
+            return Optional.ofNullable(reading.memoryFreeMiB()).map(free -> new Space(gpu, free, null));
         }
-        return node.state()
-                .host()
-                .reservations()
-                .of(gpu.index())
-                .map(Reservation::end)
-                .map(end -> new Space(gpu, total, end));
+        List<Reservation> reservations = node.state().host().reservations().on(gpu.index());
+        return reservations.stream().anyMatch(each -> each.end() == null)
+                ? Optional.empty()
+                : reservations.stream()
+                        .map(Reservation::end)
+                        .max(Comparator.naturalOrder())
+                        .map(end -> new Space(gpu, total, end));
     }
 }

@@ -18,7 +18,7 @@ public record FreeOffer(String host, String gpus, int count) {
     /** The offer of a node; null if the search is not about free GPUs, or the node has none. */
     static @Nullable FreeOffer of(NodeView node, Set<String> found, int wanted) {
         List<String> free = Row.of(node)
-                .filter(row -> row.isFree() && row.reservation() == null && found.contains(row.gpuKey()))
+                .filter(row -> row.isFree() && found.contains(row.gpuKey()))
                 .sorted(Comparator.comparingInt(Row::severity))
                 .map(Row::gpuKey)
                 .toList();

@@ -2,15 +2,17 @@ package org.corelink.web;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
-import org.corelink.gpu.FreeGpu;
+import org.corelink.gpu.Availability;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.history.LastReading;
 import org.corelink.node.NodeState;
+import org.corelink.node.reservation.Reservation;
 import org.corelink.problem.GpuConditions;
 import org.corelink.problem.Problem;
 import org.corelink.shared.EnumWords;
@@ -70,23 +72,23 @@ public record GpuSheet(
 
     /** The sheet of a GPU as the node itself describes it, with these problems. */
     static GpuSheet of(Gpu gpu, NodeState node, List<Problem> problems) {
-        return of(gpu, FreeGpu.isFree(gpu), node, problems);
+        return of(gpu, node.host().reservations().availability(gpu), node, problems);
     }
 
-    /** The same for a GPU that anybody can use now, or not. */
-    static GpuSheet of(Gpu gpu, boolean isFree, NodeState node, List<Problem> problems) {
+    /** The same for a GPU with this availability. */
+    static GpuSheet of(Gpu gpu, Availability availability, NodeState node, List<Problem> problems) {
         List<GpuProcess> processes = gpu.reading().processes();
         return new GpuSheet(
                 gpu.index(),
                 gpu.model(),
                 EnumWords.of(gpu.condition().state()),
-                Objects.requireNonNullElse(gpu.condition().reason(), isFree ? "" : obstacle(gpu, node)),
-                isFree,
-                node.host()
-                        .reservations()
-                        .of(gpu.index())
+                Objects.requireNonNullElse(gpu.condition().reason(), obstacle(gpu, availability, node)),
+                availability.isFree(),
+                node.host().reservations().on(gpu.index()).stream()
+                        .filter(each -> !each.isUnidentified())
                         .map(each -> each.user() + (each.end() == null ? "" : " until " + Quantity.time(each.end())))
-                        .orElse(""),
+                        .distinct()
+                        .collect(Collectors.joining("; ")),
                 problems.stream().map(Problem::words).collect(Collectors.joining(", ")),
                 problems.stream().anyMatch(each -> each.kind().state().equals("hot")),
                 GpuReadingFacts.meters(gpu.reading()),
@@ -104,12 +106,24 @@ public record GpuSheet(
                 "");
     }
 
-    private static String obstacle(Gpu gpu, NodeState node) {
-        List<GpuProcess> processes = gpu.reading().processes();
-        boolean isExplained = (processes != null && !processes.isEmpty())
-                || !gpu.reading().hasMainMetrics()
-                || node.host().reservations().of(gpu.index()).isPresent();
-        return isExplained ? "" : Objects.requireNonNullElse(FreeGpu.obstacle(gpu), "used within the last minute");
+    /** Why the GPU is not free, unless its processes, its reservation or the state of its node already show that. */
+    private static String obstacle(Gpu gpu, Availability availability, NodeState node) {
+        Optional<Reservation> reservation = node.host().reservations().of(gpu.index());
+        return availability
+                .reason()
+                .map(reason -> switch (reason) {
+                    case NODE_OFFLINE -> "";
+                    case PROCESS -> gpu.reading().processes() == null ? reason.describe() : "";
+                    case JOB, RESERVED -> reservation.isPresent() ? "" : reason.describe();
+                    case UNIDENTIFIED_JOB ->
+                        reason.describe()
+                                + reservation
+                                        .map(each -> " (" + each.purpose() + ")")
+                                        .orElse("");
+                    case FAULT -> gpu.reading().hasMainMetrics() ? reason.describe() : "";
+                    case UNLISTED_LOAD, UNLISTED_MEMORY, NO_DATA, RECENT_USE, UNSPECIFIED -> reason.describe();
+                })
+                .orElse("");
     }
 
     /** The same with the readings and processes from before the GPU failed. */

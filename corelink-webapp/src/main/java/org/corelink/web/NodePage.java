@@ -261,9 +261,9 @@ public class NodePage {
         return indexes(_ -> true);
     }
 
-    /** The same of those that are free and not reserved. */
+    /** The same of those that are free. */
     public String getFreeGpus() {
-        return indexes(gpu -> gpu.free() && gpu.reserved().isEmpty());
+        return indexes(GpuSheet::free);
     }
 
     private String indexes(Predicate<GpuSheet> choice) {

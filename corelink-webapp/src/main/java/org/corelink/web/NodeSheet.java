@@ -83,7 +83,7 @@ public record NodeSheet(List<FactGroup> groups, List<GpuSheet> gpus) {
                         group("source", source(state), "gpuSource", "driver"),
                         group("corelink", corelink(node, silentMillis), "version")),
                 state.gpus().stream()
-                        .map(gpu -> GpuSheet.of(gpu, node.isFree(gpu), state, ofGpu(gpu.index(), problems)))
+                        .map(gpu -> GpuSheet.of(gpu, node.availability(gpu), state, ofGpu(gpu.index(), problems)))
                         .toList());
     }
 

@@ -17,6 +17,8 @@ import org.corelink.gpu.PcieLink;
 import org.corelink.gpu.PcieLink.PcieLinks;
 import org.corelink.gpu.ThrottleReason;
 import org.corelink.node.NodeState;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.node.reservation.ReservationReading;
 import org.junit.jupiter.api.Test;
 
 class GpuCellsTest {
@@ -85,6 +87,37 @@ class GpuCellsTest {
                 .users();
     }
 
+    private static Row idleRow(List<GpuProcess> processes, Reservation... reservations) {
+        Gpu gpu = reading(
+                new GpuReading(Map.of(GpuMetric.MEMORY_USED, 0, GpuMetric.MEMORY_TOTAL, 24_000), null, processes));
+        NodeView node = Views.with(Views.node("a"), List.of(gpu), null);
+        return new Row(
+                Views.saying(node, node.state().with(new ReservationReading(List.of(reservations), null, List.of()))),
+                gpu);
+    }
+
+    private static Reservation pod(String name) {
+        return new Reservation(List.of(0), name, null, "pod", null, true);
+    }
+
+    @Test
+    void podsThatShareAGpuAreAllNamed() {
+        GpuProcess process = new GpuProcess(
+                7, GpuProcess.Type.COMPUTE, 512, GpuProcess.Owner.ofProgram("training/a", "train.py", 1L));
+        Row row = idleRow(List.of(process), pod("jhub/ben"), pod("training/a"));
+        assertThat(GpuCells.users(row).text()).isEqualTo("training/a ⚑ jhub/ben");
+        assertThat(GpuCells.reserved(row).text()).isEqualTo("jhub/ben; training/a");
+        assertThat(row.holders()).containsExactly("jhub/ben", "training/a");
+    }
+
+    @Test
+    void gpuOfAnUnidentifiedJobIsUnknownAndNotReserved() {
+        Row row = idleRow(
+                List.of(), Reservation.unknown(List.of(0), "perhaps job 12").getFirst());
+        assertThat(GpuCells.users(row)).isEqualTo(Cell.of("unknown").withHint("perhaps job 12"));
+        assertThat(NodeColumn.tiles(row.node())).isEqualTo("?");
+    }
+
     @Test
     void memoryOfTheHostIsMarkedAsShared() {
         GpuReading idle =
@@ -92,7 +125,7 @@ class GpuCellsTest {
         Gpu busy = reading(idle).with(GpuMetric.MEMORY_USED, 20_480);
         assertThat(Quantity.memory(idle).text()).isEqualTo("120 GB shared");
         assertThat(Quantity.memory(busy.reading()).text()).isEqualTo("20 / 120 GB shared");
-        assertThat(GpuCells.freeMiB(busy.reading()))
+        assertThat(busy.reading().memoryFreeMiB())
                 .as("what the CPU uses is not free")
                 .isEqualTo(122_549 - 40_960);
     }

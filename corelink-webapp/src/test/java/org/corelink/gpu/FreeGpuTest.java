@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.GpuProcess.Owner;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class FreeGpuTest {
 
     @Test
     void gpuWithoutComputeProcessIsFree() {
-        assertThat(isFree(gpu(4, 5_000, DESKTOP))).isTrue();
+        assertThat(isFree(gpu(4, 500, DESKTOP))).isTrue();
         assertThat(isFree(gpu(4, 900, TRAINING))).isFalse();
         assertThat(isFree(gpu(5, 0, List.of()))).isFalse();
     }
@@ -35,7 +36,7 @@ class FreeGpuTest {
     /** Drivers list the compositor of Wayland as computing and drawing, and simulators too. */
     @Test
     void desktopIsNoComputation() {
-        assertThat(isFree(gpu(4, 5_000, both(600)))).isTrue();
+        assertThat(isFree(gpu(4, 900, both(600)))).isTrue();
         assertThat(isFree(gpu(4, 5_000, both(4_000)))).isFalse();
         assertThat(isFree(gpu(4, 5_000, both(null)))).isFalse();
     }
@@ -59,8 +60,79 @@ class FreeGpuTest {
 
     @Test
     void memoryDecidesWhereProcessesAreUnknown() {
-        assertThat(isFree(gpu(0, 2_399, null))).isTrue();
-        assertThat(isFree(gpu(0, 2_400, null))).isFalse();
+        assertThat(isFree(gpu(0, 1_023, null))).isTrue();
+        assertThat(isFree(gpu(0, 1_024, null))).isFalse();
+    }
+
+    private static Gpu idle(int usedMiB, int totalMiB, GpuProcess... processes) {
+        return gpu(0, usedMiB, List.of(processes)).with(GpuMetric.MEMORY_TOTAL, totalMiB);
+    }
+
+    private static GpuProcess drawing(@Nullable Integer memoryMiB) {
+        return new GpuProcess(1, GpuProcess.Type.GRAPHICS, memoryMiB, Owner.UNKNOWN);
+    }
+
+    private static List<Reason> reasons(Gpu gpu) {
+        return FreeGpu.availability(gpu, Availability.FREE).reasons();
+    }
+
+    @Test
+    void harmlessProcessDoesNotExplainTheMemoryOfOthers() {
+        assertThat(reasons(idle(7_700, 8_192, drawing(null))))
+                .as("WSL lists only Xwayland")
+                .containsExactly(Reason.UNLISTED_MEMORY);
+        assertThat(reasons(idle(5_000, 24_000, drawing(90)))).containsExactly(Reason.UNLISTED_MEMORY);
+        assertThat(reasons(idle(5_000, 24_000, both(600).getFirst()))).containsExactly(Reason.UNLISTED_MEMORY);
+        assertThat(reasons(idle(2_300, 24_000, drawing(1_200), drawing(700)))).isEmpty();
+    }
+
+    @Test
+    void unlistedMemoryCountsOnLargeAndSmallGpus() {
+        assertThat(reasons(idle(6_000, 143_000))).containsExactly(Reason.UNLISTED_MEMORY);
+        assertThat(reasons(idle(400, 2_048))).containsExactly(Reason.UNLISTED_MEMORY);
+        assertThat(reasons(idle(875, 81_920)))
+                .as("old drivers count what they reserve")
+                .isEmpty();
+    }
+
+    @Test
+    void remoteDesktopIsNoJobButARendererIs() {
+        assertThat(reasons(idle(450, 4_096, both(410).getFirst()))).isEmpty();
+        assertThat(reasons(idle(950, 2_048, both(900).getFirst()))).containsExactly(Reason.PROCESS);
+        assertThat(reasons(idle(20_100, 24_000, drawing(20_000)))).containsExactly(Reason.PROCESS);
+    }
+
+    @Test
+    void emptyListAloneIsNoEvidence() {
+        GpuReading noMemory = new GpuReading(Map.of(GpuMetric.UTILIZATION, 0), null, List.of());
+        assertThat(reasons(new Gpu(0, "L4", PcieLink.UNKNOWN, noMemory))).containsExactly(Reason.NO_DATA);
+    }
+
+    @Test
+    void pageCacheInTheMemoryOfAGraceGpuIsNoUse() {
+        assertThat(reasons(idle(20_000, 97_000).with(GpuMetric.NUMA_NODE, 1))).isEmpty();
+        assertThat(reasons(gpu(0, 20_000, TRAINING).with(GpuMetric.NUMA_NODE, 1)))
+                .containsExactly(Reason.PROCESS);
+        assertThat(reasons(gpu(0, 0, null).with(GpuMetric.NUMA_NODE, 1))).containsExactly(Reason.NO_DATA);
+    }
+
+    @Test
+    void sleepingGpuIsFreeWithoutItsMemoryUsage() {
+        GpuReading asleep = new GpuReading(Map.of(GpuMetric.UTILIZATION, 0, GpuMetric.ASLEEP, 1), null, List.of());
+        assertThat(reasons(new Gpu(0, "RTX 4060 Laptop", PcieLink.UNKNOWN, asleep)))
+                .isEmpty();
+    }
+
+    @Test
+    void stuckLoadIsAFaultAndNoUse() {
+        assertThat(reasons(gpu(100, 400, DESKTOP))).containsExactly(Reason.UNLISTED_LOAD);
+        assertThat(reasons(gpu(100, 400, DESKTOP).with(GpuMetric.STUCK_MINUTES, 2)))
+                .containsExactly(Reason.FAULT);
+    }
+
+    @Test
+    void reasonOfANewerReleaseIsNotFree() {
+        assertThat(isFree(gpu(0, 0, List.of()).with(new Availability(1 << 20)))).isFalse();
     }
 
     @Test
@@ -92,13 +164,12 @@ class FreeGpuTest {
     @Test
     void gpuThatNoNewProgramCanUseIsNotFree() {
         List<Gpu> marked = new FreeGpu().mark(List.of(gpu(0, 0, List.of()).withFree(false)), 0);
-        assertThat(marked.getFirst().free()).isFalse();
+        assertThat(marked.getFirst().reported()).isEqualTo(Availability.of(Reason.NO_DATA));
     }
 
-    private static @Nullable Boolean freeAt(FreeGpu watch, int percent, long seconds) {
-        return watch.mark(List.of(gpu(percent, 0, List.of())), TimeUnit.SECONDS.toNanos(seconds))
-                .getFirst()
-                .free();
+    private static boolean freeAt(FreeGpu watch, int percent, long seconds) {
+        return isFree(watch.mark(List.of(gpu(percent, 0, List.of())), TimeUnit.SECONDS.toNanos(seconds))
+                .getFirst());
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.corelink.host.terminal;
 
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,84 +9,89 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.corelink.cluster.Column;
-import org.corelink.gpu.FreeGpu;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Listing.ListedRow;
 import org.corelink.node.label.RestartNotice;
 import org.corelink.search.RowSelection;
-import org.jspecify.annotations.Nullable;
+import org.corelink.shared.EnumWords;
+import org.corelink.shared.JsonObject;
 
 /**
  * Decides whether a node may restart: its GPUs are neither used nor reserved, and no other node restarts.
  *
- * @param self id of the node
- * @param rows of the whole cluster
- * @param free the rows whose GPUs are free
+ * @param node this node, as the API has it
+ * @param rows of the whole cluster, with their labels
  */
-public record RestartCheck(String self, List<ListedRow> rows, List<ListedRow> free) {
+public record RestartCheck(JsonObject node, List<ListedRow> rows) {
     private static final Pattern NOTICE = Pattern.compile("(?:^|, )" + RestartNotice.LABEL + "=([^, ]+)");
-    private static final Map<String, String> COLUMNS =
-            Map.of(RowSelection.COLUMNS, "node,gpu,user,reserved,util,label");
-    private static final Map<String, String> FREE = Map.of(RowSelection.QUERY, "free", RowSelection.COLUMNS, "gpu");
+    private static final Map<String, String> COLUMNS = Map.of(RowSelection.COLUMNS, "node,label");
 
     public RestartCheck {
         rows = List.copyOf(rows);
-        free = List.copyOf(free);
     }
 
     public static RestartCheck of(ClusterSource source) throws ConsoleException, InterruptedException {
         RowSelection columns = RowSelection.read(name -> Optional.ofNullable(COLUMNS.get(name)))
                 .selection();
-        RowSelection free =
-                RowSelection.read(name -> Optional.ofNullable(FREE.get(name))).selection();
-        return new RestartCheck(
-                source.self(),
-                source.listing(columns).rows(),
-                source.listing(free).rows());
+        return new RestartCheck(source.node(), source.listing(columns).rows());
+    }
+
+    private String self() {
+        return node.requiredText("id");
     }
 
     /** Why the GPUs of the node do not allow a restart; empty if they do. */
     public Optional<String> use() {
-        return rows.stream()
-                .filter(row -> row.node().equals(self))
-                .map(this::use)
-                .filter(Objects::nonNull)
+        if (Boolean.TRUE.equals(node.fields().get("starting"))) {
+            return Optional.of("CoreLink hasn't read its GPUs yet");
+        }
+        return node.list("gpus", JsonObject.class).stream()
+                .flatMap(gpu -> blockers(gpu).reason().map(reason -> describe(gpu, reason)).stream())
                 .findFirst();
     }
 
-    private @Nullable String use(ListedRow row) {
-        Double index = row.number(Column.GPU);
-        if (index == null) {
-            return null;
-        }
-        String gpu = "GPU " + index.intValue();
-        Double percent = row.number(Column.UTILIZATION);
-        String user = row.text(Column.USER);
-        String reserved = row.text(Column.RESERVED);
-        if (user != null && !user.isEmpty()) {
-            return gpu + " is used by " + user;
-        }
-        if (reserved != null && !reserved.isEmpty()) {
-            return gpu + " is reserved for " + reserved;
-        }
-        if (percent != null && percent >= FreeGpu.BUSY_PERCENT) {
-            return gpu + " is in use";
-        }
-        String trouble = row.text(Column.TROUBLE);
-        // A restart is the cure for most problems that keep a GPU from being free.
-        return isFree(index) || (trouble != null && !trouble.isEmpty())
-                ? null
-                : gpu + " is not free: a program has just used it, still has its memory, or is unknown";
+    /** A reboot is the usual cure for a fault, so a fault does not prevent it, and neither do the metrics that it has taken away. */
+    private static Availability blockers(JsonObject gpu) {
+        Availability found = availability(gpu);
+        return found.has(Reason.FAULT) ? found.without(Reason.FAULT, Reason.NO_DATA) : found;
     }
 
-    private boolean isFree(Double index) {
-        return free.stream().anyMatch(row -> row.node().equals(self) && index.equals(row.number(Column.GPU)));
+    /** A server of another release can give no reasons, or unknown ones. */
+    private static Availability availability(JsonObject gpu) {
+        List<String> words = gpu.list("availabilityReasons", String.class);
+        Availability found = Availability.of(Arrays.stream(Reason.values())
+                .filter(reason -> words.contains(EnumWords.of(reason)))
+                .toArray(Reason[]::new));
+        boolean isExplained = Boolean.TRUE.equals(gpu.fields().get("free"))
+                || (!words.isEmpty() && found.reasons().size() == words.size());
+        return isExplained ? found : found.with(Reason.UNSPECIFIED);
+    }
+
+    private static String describe(JsonObject gpu, Reason reason) {
+        String name = "GPU " + gpu.requiredNumber("index");
+        String users = gpu.list("processes", JsonObject.class).stream()
+                .filter(process -> !process.text("type").equals(Optional.of("graphics")))
+                .flatMap(process -> process.text("user").stream())
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        Optional<String> holder = gpu.object("reservation").text("user");
+        return switch (reason) {
+            case PROCESS -> name + (users.isEmpty() ? " is in use" : " is used by " + users);
+            case JOB, RESERVED ->
+                name + " is reserved" + holder.map(user -> " for " + user).orElse("");
+            case UNSPECIFIED -> name + " is not free";
+            default -> name + " is not free (" + reason.describe() + ")";
+        };
     }
 
     /** Whether the console has published the announcement of this node. */
     public boolean isAnnounced(String end) {
-        return end.equals(notices(Instant.MIN).get(self));
+        return end.equals(notices(Instant.MIN).get(self()));
     }
 
     /** The other node that restarts first; empty if none does, or if this node has announced its restart before all others. */
@@ -93,7 +99,7 @@ public record RestartCheck(String self, List<ListedRow> rows, List<ListedRow> fr
         Map<String, String> notices = notices(now);
         return notices.entrySet().stream()
                 .min(Map.Entry.<String, String>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
-                .filter(first -> !first.getKey().equals(self))
+                .filter(first -> !first.getKey().equals(self()))
                 .map(first -> name(first.getKey()) + " restarts now");
     }
 
@@ -110,12 +116,12 @@ public record RestartCheck(String self, List<ListedRow> rows, List<ListedRow> fr
         return ends;
     }
 
-    private String name(String node) {
+    private String name(String id) {
         return rows.stream()
-                .filter(row -> row.node().equals(node))
+                .filter(row -> row.node().equals(id))
                 .map(row -> row.text(Column.NODE))
                 .filter(Objects::nonNull)
                 .findFirst()
-                .orElse(node);
+                .orElse(id);
     }
 }

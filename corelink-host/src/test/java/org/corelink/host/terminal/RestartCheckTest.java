@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.corelink.host.terminal.Listing.ListedRow;
+import org.corelink.shared.JsonObject;
 import org.junit.jupiter.api.Test;
 
 class RestartCheckTest {
@@ -23,39 +24,65 @@ class RestartCheckTest {
     }
 
     private static RestartCheck check(ListedRow... rows) {
-        return new RestartCheck("a", List.of(rows), List.of(rows));
+        return new RestartCheck(JsonObject.read("{\"id\": \"a\"}"), List.of(rows));
+    }
+
+    /** Why a node may not restart whose GPU 0 is free, and whose GPU 2 has these fields. */
+    private static String use(String fields) {
+        String node = "{'id': 'a', 'gpus': [{'index': 0, 'free': true}, {'index': 2, " + fields + "}]}";
+        return new RestartCheck(JsonObject.read(node.replace('\'', '"')), List.of())
+                .use()
+                .orElse("");
+    }
+
+    private static String useFor(String reasons) {
+        return use("'free': false, 'availabilityReasons': [" + reasons + "]");
     }
 
     @Test
     void unusedNodeMayRestartWhateverOthersDo() {
         RestartCheck check = check(gpu("a", 0), gpu("a", 1), gpu("b", 0, "user", "anna", "util", 97.0));
-        assertThat(check.use()).isEmpty();
+        assertThat(check.use()).as("a node without GPUs").isEmpty();
         assertThat(check.otherRestart(NOW)).isEmpty();
-        assertThat(check(new ListedRow("a", Map.of("node", "host-a"))).use())
-                .as("a node without GPUs")
-                .isEmpty();
+        assertThat(use("'free': true, 'availabilityReasons': []")).isEmpty();
     }
 
     @Test
     void usedOrReservedGpuPreventsARestart() {
-        assertThat(Stream.of(
-                                gpu("a", 2, "user", "anna, ben"),
-                                gpu("a", 2, "reserved", "anna"),
-                                gpu("a", 2, "util", 5.0))
-                        .map(row -> check(gpu("a", 0), row).use().orElse("")))
-                .containsExactly("GPU 2 is used by anna, ben", "GPU 2 is reserved for anna", "GPU 2 is in use");
+        assertThat(use("'availabilityReasons': ['process'], 'processes': [{'type': 'compute', 'user': 'ben'},"
+                        + " {'type': 'graphics', 'user': 'gdm'}, {'type': 'compute', 'user': 'anna'}]"))
+                .isEqualTo("GPU 2 is used by anna, ben");
+        assertThat(use("'availabilityReasons': ['reserved'], 'reservation': {'user': 'anna'}"))
+                .isEqualTo("GPU 2 is reserved for anna");
+        assertThat(useFor("'process'")).isEqualTo("GPU 2 is in use");
     }
 
-    /** For example, the driver lists no program, but its memory is in use. */
     @Test
     void unexplainedUsePreventsARestartButAFaultDoesNot() {
-        ListedRow used = gpu("a", 0);
-        ListedRow lost = gpu("a", 1, "trouble", "broken");
-        assertThat(new RestartCheck("a", List.of(used), List.of(gpu("b", 0)))
-                        .use()
-                        .orElse(""))
-                .startsWith("GPU 0 is not free");
-        assertThat(new RestartCheck("a", List.of(lost), List.of()).use()).isEmpty();
+        assertThat(useFor("'unlisted-memory'")).isEqualTo("GPU 2 is not free (memory in use by an unlisted process)");
+        assertThat(useFor("'no-data'")).isEqualTo("GPU 2 is not free (usage can't be read)");
+        assertThat(useFor("'fault', 'no-data'")).isEmpty();
+    }
+
+    /** After a driver update, running jobs continue although no new one can start. */
+    @Test
+    void faultDoesNotHideUse() {
+        assertThat(Stream.of("process", "job", "unidentified-job", "unlisted-memory", "unlisted-load", "recent-use"))
+                .allSatisfy(reason ->
+                        assertThat(useFor("'fault', '" + reason + "'")).startsWith("GPU 2 is "));
+    }
+
+    @Test
+    void serverOfAnotherReleaseIsBelieved() {
+        assertThat(use("'free': true")).isEmpty();
+        assertThat(use("'free': false")).isEqualTo("GPU 2 is not free");
+        assertThat(useFor("'fault', 'something-new'")).isEqualTo("GPU 2 is not free");
+    }
+
+    @Test
+    void gpusThatWereNotReadYetPreventARestart() {
+        assertThat(new RestartCheck(JsonObject.read("{\"starting\": true, \"gpus\": []}"), List.of()).use())
+                .contains("CoreLink hasn't read its GPUs yet");
     }
 
     @Test

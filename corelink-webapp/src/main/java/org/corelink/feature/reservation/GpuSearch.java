@@ -8,6 +8,8 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.host.GpuVendor;
@@ -29,7 +31,12 @@ record GpuSearch(Query query, String user, Supplier<ClusterView> view) implement
 
     @Override
     public boolean accepts(Gpu gpu) {
-        return view.get().self().stream().anyMatch(node -> node.isUsable(gpu) && matches(node, gpu));
+        return view.get().self().stream().anyMatch(node -> matches(node, gpu));
+    }
+
+    @Override
+    public Availability availability(Gpu gpu) {
+        return view.get().self().map(node -> node.availability(gpu)).orElse(Availability.of(Reason.NO_DATA));
     }
 
     @Override

@@ -14,7 +14,8 @@ import java.util.stream.Collectors;
 import org.corelink.exec.RunningProcess;
 import org.corelink.feature.reservation.Programs.Successor;
 import org.corelink.files.StateFile;
-import org.corelink.gpu.FreeGpu;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
 import org.corelink.node.reservation.Reservation;
@@ -186,9 +187,8 @@ final class Leases {
             if (offer.restart != null && request.since().compareTo(offer.restart) > 0) {
                 return;
             }
-            List<Gpu> usable = left.stream()
-                    .filter(gpu -> isUsable(gpu, offer, request.user()))
-                    .toList();
+            List<Gpu> usable =
+                    left.stream().filter(gpu -> isUsable(gpu, offer, request)).toList();
             List<Gpu> suitable = suitable(request, usable, offer);
             Optional<List<Gpu>> chosen = GpuVendor.together(suitable).stream()
                     .filter(group -> group.size() >= request.count())
@@ -219,19 +219,26 @@ final class Leases {
                 .filter(request.choice()::accepts)
                 // The own reserved GPUs first, so that the others stay free.
                 .sorted(Comparator.comparing(
-                                (Gpu gpu) -> offer.reserved.of(gpu.index()).isEmpty())
+                                (Gpu gpu) -> offer.reserved.on(gpu.index()).isEmpty())
                         .thenComparingInt(gpu -> request.choice().severity(gpu)))
                 .toList();
     }
 
-    private boolean isUsable(Gpu gpu, Offer offer, String user) {
+    /**
+     * Whether the GPU is free for this request. That differs from "free" in two ways: a user may take their own reserved GPUs, and nobody
+     * waits for a quiet minute if the last use was the user's own or that of a job that has returned the GPU.
+     */
+    private boolean isUsable(Gpu gpu, Offer offer, GpuRequest request) {
+        List<Reservation> reserved = offer.reserved.on(gpu.index());
         Duration end = returned.get(gpu.index());
         // An older reading does not show whether the memory is free again.
-        boolean isUnused = FreeGpu.isUnused(gpu) && (end == null || end.compareTo(offer.read) < 0);
-        return isUnused
-                && offer.reserved
-                        .of(gpu.index())
-                        .map(each -> !each.job() && each.user().equals(user))
-                        .orElseGet(() -> FreeGpu.isFree(gpu) || end != null);
+        boolean isOutdated = end != null && end.compareTo(offer.read) >= 0;
+        if (isOutdated
+                || reserved.stream().anyMatch(each -> each.job() || !each.user().equals(request.user()))) {
+            return false;
+        }
+        // The reservations of the offer are newer than the published ones.
+        Availability availability = request.choice().availability(gpu).withoutReservations();
+        return (reserved.isEmpty() && end == null ? availability : availability.without(Reason.RECENT_USE)).isFree();
     }
 }

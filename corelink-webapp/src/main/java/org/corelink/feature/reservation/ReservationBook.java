@@ -151,9 +151,9 @@ public final class ReservationBook {
      */
     public synchronized ReservationAnswer apply(ReservationRequest request, boolean isOperator) {
         Set<Integer> present = Set.copyOf(present());
-        List<Reservation> allocated = Stream.concat(jobs.get().stream(), leases.reservations().stream())
-                .toList();
-        ReservationAnswer answer = withJobs(stored.all(), allocated)
+        ReservationAnswer answer = withJobs(
+                        stored.all(),
+                        allocated(leases.reservations(), clock.get().time()))
                 .apply(request, present, isOperator, clock.get().time())
                 .answer();
         if (answer == ReservationAnswer.DONE) {
@@ -202,6 +202,13 @@ public final class ReservationBook {
         return leases.line();
     }
 
+    /** What runs now. A job that has outlived its end, because its time limit was raised or it is slow to exit, has no known end. */
+    private List<Reservation> allocated(List<Reservation> programs, Instant now) {
+        return Stream.concat(jobs.get().stream(), programs.stream())
+                .map(job -> job.isCurrent(now) ? job : job.withEnd(null))
+                .toList();
+    }
+
     /** Jobs replace reservations of the same GPUs. */
     private static Reservations withJobs(List<Reservation> reservations, List<Reservation> allocated) {
         List<Integer> taken =
@@ -240,9 +247,7 @@ public final class ReservationBook {
                 .retainAll(Stream.concat(reserved.stream(), programs.stream())
                         .flatMap(each -> each.gpus().stream())
                         .toList());
-        List<Reservation> allocated =
-                Stream.concat(jobs.get().stream(), programs.stream()).toList();
-        List<Reservation> next = withJobs(reserved, allocated).at(now).all();
+        List<Reservation> next = withJobs(reserved, allocated(programs, now)).all();
         boolean isChanged = isChangedBetween || !next.equals(current);
         isChangedBetween = false;
         current = next;

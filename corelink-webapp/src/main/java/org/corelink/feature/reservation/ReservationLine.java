@@ -3,7 +3,6 @@ package org.corelink.feature.reservation;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
@@ -67,9 +66,9 @@ public record ReservationLine(
 
     private static String others(NodeView node, Reservation reservation) {
         return Row.of(node)
-                .filter(row -> reservation.equals(row.reservation()))
-                .flatMap(row -> row.users().stream())
-                .filter(user -> !Objects.equals(user, reservation.user()))
+                .filter(row -> row.reservations().contains(reservation))
+                .flatMap(row ->
+                        row.users().stream().filter(user -> !row.holders().contains(user)))
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));

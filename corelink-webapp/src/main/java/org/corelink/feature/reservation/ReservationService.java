@@ -329,9 +329,15 @@ public final class ReservationService implements ReservationControl {
                 .filter(each -> !each.user().equals(request.user())
                         && each.gpus().stream().anyMatch(request.gpus()::contains))
                 .findFirst()
-                .map(each ->
-                        Reservation.names(each.gpus()) + " of " + node.name() + verb(each.gpus()) + " reserved for "
-                                + each.user()
-                                + (each.end() == null ? "" : " until " + Quantity.time(each.end())) + ".");
+                .map(each -> Reservation.names(each.gpus()) + " of " + node.name() + verb(each.gpus()) + " "
+                        + holder(each) + ".");
+    }
+
+    private static String holder(Reservation reservation) {
+        if (reservation.isUnidentified()) {
+            return reservation.reason().describe();
+        }
+        return "reserved for " + reservation.user()
+                + (reservation.end() == null ? "" : " until " + Quantity.time(reservation.end()));
     }
 }

@@ -26,12 +26,15 @@ import org.corelink.gpu.Gpu;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
+import org.corelink.node.reservation.ReservationReading;
 import org.corelink.simulation.SimulatedNodes;
 import org.jspecify.annotations.Nullable;
 
 /** Reserves GPUs: for people on pages, for programs by the API, and for {@code corelink --run}. */
 public final class Reserving implements Feature {
     private final Console console;
+
+    private final AllocationWatch jobs;
 
     /** Empty if this node publishes nothing about its users. */
     private final Optional<ReservationService> service;
@@ -50,11 +53,12 @@ public final class Reserving implements Feature {
      */
     public Reserving(Console console, Path data, boolean people, Accounts accounts, Runnable publish) {
         this.console = console;
+        jobs = console.run(AllocationWatch.start(this::gpus, publish));
         service = people
                 ? Optional.of(new ReservationService(
                         console.get(NodeId.class),
                         data,
-                        console.run(AllocationWatch.start(this::gpus, publish)),
+                        jobs,
                         accounts,
                         console.get(AuditLog.class),
                         console::view,
@@ -101,7 +105,8 @@ public final class Reserving implements Feature {
         return service.map(running -> host.with(running.reading())
                         .with(PlanReading.SECTION, running.plans())
                         .with(host.system().with(Map.of(NodeMetric.WAITING, (double) running.waiting()))))
-                .orElse(host);
+                // The names do not leave this node, but the GPUs of jobs must not count as free.
+                .orElseGet(() -> host.with(new ReservationReading(jobs.allocations(), null, List.of())));
     }
 
     @Override

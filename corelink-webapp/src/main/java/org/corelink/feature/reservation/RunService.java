@@ -10,7 +10,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,6 +30,7 @@ import org.corelink.exec.ProcessAccount;
 import org.corelink.exec.RunningProcess;
 import org.corelink.feature.reservation.ReservationService.Accounts;
 import org.corelink.files.ShellWord;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
 import org.corelink.node.reservation.Reservation;
@@ -60,6 +63,10 @@ final class RunService implements Closeable {
             "sudo", "sudo corelink --run %d -- PROGRAM",
             "su", "su - USER -c 'corelink --run %d -- PROGRAM'",
             "ssh", "ssh HOST corelink --run %d -- PROGRAM");
+
+    /** Reasons that {@code nvidia-smi} does not make obvious. */
+    private static final Set<Reason> UNEXPECTED =
+            Set.of(Reason.UNLISTED_MEMORY, Reason.UNIDENTIFIED_JOB, Reason.NO_DATA);
 
     private final ReservationBook book;
     private final Runnable renewJobs;
@@ -172,7 +179,7 @@ final class RunService implements Closeable {
         if (question.count() > all) {
             throw new EndException(
                     TOO_MANY,
-                    node.name() + " has " + gpus(all) + ", not " + question.count() + "."
+                    node.name() + " has " + gpus(all) + ", not " + question.count() + "." + explain(node)
                             + others(question.count(), search));
         }
         long possible = search.possible(node);
@@ -202,12 +209,14 @@ final class RunService implements Closeable {
                 check(question, search);
                 looks++;
                 if (!question.waits() && (looks > MOST_LOOKS || !book.isOutdated())) {
-                    throw new EndException(NONE_FREE, "Not enough free GPUs now." + others(question.count(), search));
+                    throw new EndException(
+                            NONE_FREE,
+                            "Not enough free GPUs now." + explain(self()) + others(question.count(), search));
                 }
                 String place = place(request);
                 if (question.waits() && !place.equals(told)) {
                     told = place;
-                    send(socket, "say " + place + others(question.count(), search));
+                    send(socket, "say " + place + explain(self()) + others(question.count(), search));
                 }
             }
             if (hasEnded(socket.getInputStream())) {
@@ -216,6 +225,22 @@ final class RunService implements Closeable {
             lease = lease(request);
         }
         start(socket, question, lease.get(), !told.isEmpty());
+    }
+
+    /** {@code " GPUs 0, 1: usage can't be read."} for GPUs that look unused, but are not free. */
+    private static String explain(NodeView node) {
+        Map<Reason, List<Integer>> byReason = new EnumMap<>(Reason.class);
+        for (Gpu gpu : node.state().gpus()) {
+            node.availability(gpu)
+                    .reason()
+                    .filter(UNEXPECTED::contains)
+                    .ifPresent(reason -> byReason.computeIfAbsent(reason, _ -> new ArrayList<>())
+                            .add(gpu.index()));
+        }
+        return byReason.entrySet().stream()
+                .map(each -> " " + Reservation.names(each.getValue()) + ": "
+                        + each.getKey().describe() + ".")
+                .collect(Collectors.joining());
     }
 
     private String place(GpuRequest request) {

@@ -177,7 +177,7 @@ public record Run(
                                 && !(program.equals(other.owner().program())
                                         && user.equals(other.owner().user()))),
                 process.owner().isGuess());
-        String job = node.state().host().reservations().of(gpu.index()).stream()
+        String job = node.state().host().reservations().on(gpu.index()).stream()
                 .filter(each -> each.isOfSlurm() && each.user().equals(user))
                 .map(Reservation::purpose)
                 .findFirst()

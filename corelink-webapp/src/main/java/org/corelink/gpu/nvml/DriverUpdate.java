@@ -6,6 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.corelink.exec.ProcFiles;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.GpuSource;
 import org.corelink.shared.Impure;
@@ -58,7 +60,9 @@ public final class DriverUpdate implements GpuSource {
         if (isMismatch || (isReplaced && isAnswering)) {
             // More urgent than a fault of one GPU, which has a condition of its own.
             return new GpuSample(
-                    sample.gpus().stream().map(gpu -> gpu.withFree(false)).toList(),
+                    sample.gpus().stream()
+                            .map(gpu -> gpu.with(Availability.of(Reason.FAULT)))
+                            .toList(),
                     GpuSample.DRIVER_REPLACED,
                     sample.origin());
         }

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.corelink.gpu.Availability.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,8 @@ public record Reservation(
     /** Longest purpose, in characters. */
     public static final int MAX_PURPOSE = 40;
 
+    private static final String UNKNOWN_USER = "unknown";
+
     public Reservation {
         gpus = gpus.stream().sorted().toList();
     }
@@ -43,7 +46,20 @@ public record Reservation(
     public static List<Reservation> unknown(Collection<Integer> gpus, String purpose) {
         return gpus.isEmpty()
                 ? List.of()
-                : List.of(new Reservation(List.copyOf(gpus), "unknown", null, purpose, null, true));
+                : List.of(new Reservation(List.copyOf(gpus), UNKNOWN_USER, null, purpose, null, true));
+    }
+
+    /** Whether it stands for jobs that may have these GPUs: see {@link #unknown}. */
+    public boolean isUnidentified() {
+        return job && user.equals(UNKNOWN_USER) && !isOfSlurm();
+    }
+
+    /** Why its GPUs are not free. */
+    public Reason reason() {
+        if (isUnidentified()) {
+            return Reason.UNIDENTIFIED_JOB;
+        }
+        return job ? Reason.JOB : Reason.RESERVED;
     }
 
     /** Whether it is a job of Slurm, which its purpose names. */

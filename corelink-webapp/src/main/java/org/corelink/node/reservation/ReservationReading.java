@@ -2,9 +2,12 @@ package org.corelink.node.reservation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.gossip.NodeId;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.FreeGpu;
 import org.corelink.gpu.Gpu;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
@@ -43,18 +46,35 @@ public record ReservationReading(
      */
     public record Reply(NodeId node, int number, ReservationAnswer answer) {}
 
-    /** The reservation of the GPU with that index; empty for none. */
-    public Optional<Reservation> of(int gpu) {
-        return new Reservations(reservations).of(gpu);
+    /** The reservations of the GPU with that index. Jobs and pods can share a GPU; a known one comes before an unidentified one. */
+    public List<Reservation> on(int gpu) {
+        return reservations.isEmpty()
+                ? List.of()
+                : new Reservations(reservations)
+                        .on(gpu).stream()
+                                .sorted(Comparator.comparing(Reservation::isUnidentified))
+                                .toList();
     }
 
-    /** The same GPUs; those that are reserved are not free. */
+    /** The first reservation of the GPU with that index; empty for none. */
+    public Optional<Reservation> of(int gpu) {
+        return on(gpu).stream().findFirst();
+    }
+
+    /** The availability of a GPU of this node, with its reservations. */
+    public Availability availability(Gpu gpu) {
+        Availability reserved = Availability.FREE;
+        for (Reservation each : reservations) {
+            reserved = each.gpus().contains(gpu.index()) ? reserved.with(each.reason()) : reserved;
+        }
+        return FreeGpu.availability(gpu, reserved);
+    }
+
+    /** The same GPUs, reported with their reservations, because not all nodes receive the reservations themselves. */
     public List<Gpu> mark(List<Gpu> gpus) {
         return reservations.isEmpty()
                 ? gpus
-                : gpus.stream()
-                        .map(gpu -> of(gpu.index()).isPresent() ? gpu.withFree(false) : gpu)
-                        .toList();
+                : gpus.stream().map(gpu -> gpu.with(availability(gpu))).toList();
     }
 
     /**

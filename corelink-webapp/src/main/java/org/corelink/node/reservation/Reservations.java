@@ -4,11 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * The reservations of a node, and the rules by which they change. A GPU has at most one. Immutable.
+ * The reservations of a node, and the rules by which they change. Only jobs can share a GPU. Immutable.
  *
  * @param all in the order in which they were made
  */
@@ -41,9 +40,9 @@ public record Reservations(List<Reservation> all) {
         return request.isEnd() ? current.end(request, isOperator) : current.reserve(request, present, now);
     }
 
-    /** The one of a GPU, by its index. */
-    public Optional<Reservation> of(int gpu) {
-        return all.stream().filter(each -> each.gpus().contains(gpu)).findFirst();
+    /** Those of a GPU, by its index. */
+    public List<Reservation> on(int gpu) {
+        return all.stream().filter(each -> each.gpus().contains(gpu)).toList();
     }
 
     private Change refused(ReservationAnswer answer) {

@@ -6,9 +6,12 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
 import org.corelink.gpu.GpuInventory.ComputeMode;
@@ -34,6 +37,8 @@ final class GpuFields {
     private static final int MAX_NV_LINK = 30;
     private static final long MAX_NUMBER = 1_000_000;
     private static final int LANES = 100;
+    private static final Set<Availability> IMPLIED =
+            Set.of(Availability.FREE, Availability.of(Reason.PROCESS), Availability.of(Reason.UNSPECIFIED));
     private static final Pattern LIMIT = Pattern.compile("([0-9])\\.0 x ([0-9]{1,2})");
 
     /** Generation times 100 and lanes: {@code 416} is generation 4 with 16 lanes. */
@@ -70,6 +75,14 @@ final class GpuFields {
             Home.READING,
             ValueForm.text(GpuCondition.MAX_REASON_LENGTH),
             gpu -> gpu.condition().reason());
+
+    /** The mask of {@link Availability}. To save space, it is left out where the bit in {@link NodeFields#FREE} says as much. */
+    static final GpuColumn<Availability> NOT_FREE = new GpuColumn<>(
+            "taken",
+            132,
+            Home.READING,
+            ValueForm.integer(1, Integer.MAX_VALUE).as(Availability::mask, Availability::new),
+            gpu -> gpu.reported() == null || IMPLIED.contains(gpu.reported()) ? null : gpu.reported());
 
     /** The driver's mask; 0 where nothing slows it down. */
     static final GpuColumn<Long> THROTTLE = new GpuColumn<>(

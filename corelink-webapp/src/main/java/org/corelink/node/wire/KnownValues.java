@@ -85,6 +85,7 @@ final class KnownValues {
             FailureField.FAILURES,
             GpuFields.STATE,
             GpuFields.REASON,
+            GpuFields.NOT_FREE,
             GpuFields.THROTTLE,
             NodeFields.GPU_ERROR,
             NodeFields.AT,

@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
+import org.corelink.gpu.Availability;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuSample;
 import org.corelink.node.GossipReading;
@@ -211,12 +212,12 @@ final class NodeFields {
 
     /** Null if the node has no GPUs, or did not decide. */
     private static @Nullable Long freeBits(List<Gpu> gpus) {
-        if (gpus.stream().allMatch(gpu -> gpu.free() == null)) {
+        if (gpus.stream().allMatch(gpu -> gpu.reported() == null)) {
             return null;
         }
         long bits = 0;
         for (int place = 0; place < gpus.size(); place++) {
-            bits |= Boolean.TRUE.equals(gpus.get(place).free()) ? 1L << place : 0;
+            bits |= Availability.FREE.equals(gpus.get(place).reported()) ? 1L << place : 0;
         }
         return bits;
     }

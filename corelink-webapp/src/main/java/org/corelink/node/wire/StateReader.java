@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.corelink.gpu.Availability;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
 import org.corelink.gpu.GpuInventory;
@@ -296,12 +297,14 @@ final class StateReader {
         }
 
         private Gpu gpu(int index) {
-            return new Gpu(what(index), readingOf(index), condition(index), isFree(index));
-        }
-
-        private @Nullable Boolean isFree(int index) {
+            Gpu gpu = new Gpu(what(index), readingOf(index), condition(index));
             Long bits = NodeFields.FREE.in(reading);
-            return bits == null ? null : (Boolean) ((bits >> reading.gpus().indexOf(index) & 1) != 0);
+            if (bits == null) {
+                return gpu;
+            }
+            boolean isFree = (bits >> reading.gpus().indexOf(index) & 1) != 0;
+            Availability reasons = reading.value(GpuFields.NOT_FREE, index);
+            return isFree || reasons == null ? gpu.withFree(isFree) : gpu.with(reasons);
         }
 
         private GpuInventory what(int index) {

@@ -440,6 +440,7 @@ sealed interface WireField<T> {
                                     GpuFields.PCIE_NOW,
                                     GpuFields.DRIVER,
                                     GpuFields.REASON,
+                                    GpuFields.NOT_FREE,
                                     GpuFields.THROTTLE,
                                     LabelField.LABELS,
                                     AlertFields.CERTIFICATE,

@@ -90,8 +90,15 @@ class DifferencesTest {
                             GpuMetric.POWER, course(watts, isIdle ? 1 : 10)));
             GpuProcess process = new GpuProcess(
                     7, GpuProcess.Type.COMPUTE, 1_024, GpuProcess.Owner.ofProgram("anna", "train.py", 1L));
-            Map<GpuMetric, Integer> values =
-                    Map.of(GpuMetric.UTILIZATION, isIdle ? 0 : 98, GpuMetric.POWER_LIMIT, LIMIT_WATTS);
+            Map<GpuMetric, Integer> values = Map.of(
+                    GpuMetric.UTILIZATION,
+                    isIdle ? 0 : 98,
+                    GpuMetric.POWER_LIMIT,
+                    LIMIT_WATTS,
+                    GpuMetric.MEMORY_USED,
+                    isIdle ? 0 : 1_024,
+                    GpuMetric.MEMORY_TOTAL,
+                    24_564);
             PcieLink pcie = fault == Fault.NARROW_SLOT ? new PcieLink(4, 4) : WIDE;
             return new Gpu(
                     GpuInventory.of(place.gpu(), "RTX 4090", pcie),
@@ -171,7 +178,17 @@ class DifferencesTest {
         return new Gpu(
                 GpuInventory.of(index, "RTX 4090", WIDE),
                 new GpuReading(
-                        Map.of(GpuMetric.UTILIZATION, percent, GpuMetric.POWER_LIMIT, LIMIT_WATTS), null, List.of()),
+                        Map.of(
+                                GpuMetric.UTILIZATION,
+                                percent,
+                                GpuMetric.POWER_LIMIT,
+                                LIMIT_WATTS,
+                                GpuMetric.MEMORY_USED,
+                                0,
+                                GpuMetric.MEMORY_TOTAL,
+                                24_564),
+                        null,
+                        List.of()),
                 GpuCondition.WORKING);
     }
 

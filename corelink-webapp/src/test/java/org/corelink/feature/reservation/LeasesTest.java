@@ -87,7 +87,7 @@ class LeasesTest {
     private static Gpu gpu(int index) {
         return new Gpu(
                 GpuInventory.of(index, "H200", PcieLink.UNKNOWN),
-                new GpuReading(GpuReading.UNKNOWN.values(), null, List.of()),
+                new GpuReading(Map.of(GpuMetric.MEMORY_USED, 0, GpuMetric.MEMORY_TOTAL, 143_000), null, List.of()),
                 GpuCondition.WORKING);
     }
 

@@ -9,10 +9,14 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.corelink.exec.RunningProcess;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
 import org.corelink.gpu.GpuInventory;
+import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.PcieLink;
@@ -49,7 +53,7 @@ class ReservationBookTest {
                         7, GpuProcess.Type.COMPUTE, 512, GpuProcess.Owner.ofProgram(user, "train.py", 1L)));
         return new Gpu(
                 GpuInventory.of(index, "H200", PcieLink.UNKNOWN),
-                new GpuReading(GpuReading.UNKNOWN.values(), null, processes),
+                new GpuReading(Map.of(GpuMetric.MEMORY_USED, 0, GpuMetric.MEMORY_TOTAL, 143_000), null, processes),
                 GpuCondition.WORKING);
     }
 
@@ -100,6 +104,31 @@ class ReservationBookTest {
         jobs = List.of(job(0), job(1));
         assertThat(gpus(book, request)).isEmpty();
         assertThat(book.line()).containsExactly(request);
+    }
+
+    /** An admin has raised the time limit, which the job's environment does not show. */
+    @Test
+    void jobThatOutlivesItsEndKeepsItsGpus() {
+        jobs = List.of(job(0).withEnd(now.plusSeconds(60)));
+        ReservationBook book = open();
+        book.onGpus(List.of(gpu(0, null)), Duration.ZERO);
+        pass(Duration.ofSeconds(70));
+        book.look();
+        assertThat(book.current()).containsExactly(job(0));
+        assertThat(book.apply(new ReservationRequest(List.of(0), "anna", 60, ""), false))
+                .isEqualTo(ReservationAnswer.TAKEN);
+    }
+
+    @Test
+    void ownReservationDoesNotMakeADoubtfulGpuFree() {
+        ReservationBook book = openWithAReservation();
+        book.onGpus(List.of(gpu(0, null).with(Availability.of(Reason.RESERVED, Reason.NO_DATA))), Duration.ZERO);
+        GpuRequest request = requestForOneGpu();
+        book.add(request);
+        assertThat(gpus(book, request)).isEmpty();
+        book.onGpus(List.of(gpu(0, null).with(Availability.of(Reason.RESERVED, Reason.RECENT_USE))), Duration.ZERO);
+        book.look();
+        assertThat(gpus(book, request)).containsExactly(0);
     }
 
     /** On a busy node, a reading that began just before the end arrives late first, and then at once with the next state. */

@@ -166,6 +166,10 @@ class AmdGpuSourceTest {
     @Test
     void gpuIsFreeBesideADesktopButNotBesideAProgramOfVulkan() throws IOException {
         host.set(FIRST, "gpu_busy_percent", "1").draw(1_200, FIRST, 65_536);
+        assertThat(FreeGpu.isFree(first()))
+                .as("the desktop does not explain the memory in use")
+                .isFalse();
+        host.set(FIRST, "mem_info_vram_used", "200000000");
         assertThat(FreeGpu.isFree(first())).isTrue();
         host.draw(1_300, FIRST, 20_000_000);
         assertThat(FreeGpu.isFree(first())).isFalse();

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.corelink.gpu.FixedGpus;
+import org.corelink.gpu.FreeGpu;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
 import org.corelink.gpu.GpuReading;
@@ -60,7 +61,7 @@ class DriverUpdateTest {
         installLibrary("580.95.05");
         load("libnvidia-ml.so.570.86.10 (deleted)");
         assertThat(problemAfterAMinute()).isEqualTo(GpuSample.DRIVER_REPLACED);
-        assertThat(source.sample().gpus()).extracting(Gpu::free).containsOnly(false);
+        assertThat(source.sample().gpus()).extracting(FreeGpu::isFree).containsOnly(false);
     }
 
     @Test
