@@ -16,6 +16,9 @@ record MetricLines(List<Sample> samples) {
 
     private static final Pattern LABEL = Pattern.compile("\\G,?(\\w++)=\"((?:[^\"\\\\]|\\\\.)*+)\"");
 
+    /** The format has only these three. */
+    private static final Pattern ESCAPE = Pattern.compile("\\\\([\\\\\"n])");
+
     /** Distinguishes processes that report the same requests. */
     private static final List<String> RANKS = List.of("tp_rank", "pp_rank");
 
@@ -42,9 +45,14 @@ record MetricLines(List<Sample> samples) {
     private static Map<String, String> labels(@Nullable String text) {
         Map<String, String> labels = new HashMap<>();
         if (text != null) {
-            LABEL.matcher(text).results().forEach(label -> labels.put(label.group(1), label.group(2)));
+            LABEL.matcher(text).results().forEach(label -> labels.put(label.group(1), unescape(label.group(2))));
         }
         return labels;
+    }
+
+    private static String unescape(String value) {
+        return ESCAPE.matcher(value)
+                .replaceAll(escape -> escape.group(1).equals("n") ? "\n" : Matcher.quoteReplacement(escape.group(1)));
     }
 
     /** The values of a label, each once. */
