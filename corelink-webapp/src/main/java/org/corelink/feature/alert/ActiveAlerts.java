@@ -1,17 +1,29 @@
 package org.corelink.feature.alert;
 
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.Set;
 import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.feature.alert.Alert.Phase;
 
-/** Decides when Alertmanager gets the active alerts: every minute, and at once after a change. For one thread. */
+/**
+ * Decides when Alertmanager gets the active alerts: every minute, and at once after a change. An alert is resolved when the other channels
+ * report its end, so it keeps firing through a short break and while its node is unreachable. For one thread.
+ */
 final class ActiveAlerts {
     private static final long REPEAT = Duration.ofMinutes(1).toNanos();
 
-    private List<Alert> last = List.of();
+    private final AlertRecords records;
+    private Map<AlertSubject, Alert> last = Map.of();
     private long sentNanos;
+
+    /** @param records say which alerts were reported and have not ended yet */
+    ActiveAlerts(AlertRecords records) {
+        this.records = records;
+    }
 
     /**
      * What Alertmanager gets.
@@ -20,27 +32,31 @@ final class ActiveAlerts {
      */
     record Change(List<Alert> active, List<Alert> ended) {}
 
-    /** What to send now; empty for nothing. */
-    Optional<Change> look(List<Alert> alerts, AlertSettings settings, Moment now) {
-        List<Alert> active = alerts.stream()
-                .filter(alert -> alert.isActive()
-                        && settings.isSent(alert.subject().rule())
-                        && !settings.isQuiet(alert.subject().rule(), now.time()))
-                .toList();
-        List<Alert> ended = last.stream()
-                .filter(before ->
-                        active.stream().noneMatch(alert -> alert.subject().equals(before.subject())))
-                .toList();
-        boolean isNew = !ended.isEmpty() || !subjects(active).equals(subjects(last));
-        if (!isNew && (active.isEmpty() || now.nanos() - sentNanos < REPEAT)) {
+    /**
+     * What to send now; empty for nothing.
+     *
+     * @param silent alerts that an administrator has silenced
+     */
+    Optional<Change> look(List<Alert> alerts, Set<AlertSubject> silent, AlertSettings settings, Moment now) {
+        Map<AlertSubject, Alert> firing = new LinkedHashMap<>(last);
+        firing.keySet().removeIf(subject -> !records.isOpen(subject.hash()));
+        for (Alert alert : alerts) {
+            AlertSubject subject = alert.subject();
+            if (alert.isActive() && (last.containsKey(subject) || !settings.isQuiet(subject.rule(), now.time()))) {
+                firing.put(subject, alert);
+            } else if (alert.phase() == Phase.OVER && alert.remaining().isZero()) {
+                firing.remove(subject);
+            }
+        }
+        firing.keySet().removeIf(subject -> silent.contains(subject) || !settings.isSent(subject.rule()));
+        if (firing.keySet().equals(last.keySet()) && (firing.isEmpty() || now.nanos() - sentNanos < REPEAT)) {
             return Optional.empty();
         }
-        last = active;
+        List<Alert> ended = last.values().stream()
+                .filter(before -> !firing.containsKey(before.subject()))
+                .toList();
+        last = firing;
         sentNanos = now.nanos();
-        return Optional.of(new Change(active, ended));
-    }
-
-    private static java.util.Set<AlertSubject> subjects(List<Alert> alerts) {
-        return alerts.stream().map(Alert::subject).collect(Collectors.toSet());
+        return Optional.of(new Change(List.copyOf(firing.values()), ended));
     }
 }

@@ -1,5 +1,6 @@
 package org.corelink.feature.alert;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,8 +15,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.files.KnownWords;
+import org.corelink.files.SettingsFile;
 import org.corelink.files.SettingsFile.SettingsEntry;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.files.TypedDuration;
@@ -41,6 +44,7 @@ final class AlertFile {
     private static final Duration USUAL_DURATION = Duration.ofMinutes(1);
     private static final Duration LONGEST_DURATION = Duration.ofDays(9_999);
     private static final int LONGEST_NAME = 40;
+    private static final String ANY_SERVER = "mail root@localhost smtp=localhost\n";
 
     private final List<AlertRule> rules = new ArrayList<>(BuiltInRules.ALL);
     private final Set<String> ruleNames = new LinkedHashSet<>();
@@ -101,10 +105,36 @@ final class AlertFile {
         return reading.settings();
     }
 
+    /** The text of the file for a page. */
+    static String withoutSecrets(String text) {
+        return Secrets.hide(Arrays.stream(text.split("\n", -1))
+                .map(line -> {
+                    String hidden = Secrets.hidePasswords(line);
+                    return hidden.equals(line) || isValidAlone(line) ? line : hidden;
+                })
+                .collect(Collectors.joining("\n")));
+    }
+
+    /** Whether a line is valid, given a mail server for reports. The names of rules are not checked. */
+    private static boolean isValidAlone(String line) {
+        AlertFile file = new AlertFile();
+        try {
+            for (SettingsEntry entry : SettingsFile.parse((ANY_SERVER + line).getBytes(StandardCharsets.UTF_8))) {
+                file.read(entry);
+            }
+            for (ReportLine report : file.reports) {
+                report.read(file.channels);
+            }
+            return true;
+        } catch (SettingsException e) {
+            return false;
+        }
+    }
+
     private void read(SettingsEntry entry) throws SettingsException {
         Matcher parts = LINE.matcher(entry.text());
         if (!parts.matches() || parts.group(2) == null) {
-            throw entry.fault("\"" + entry.text() + "\" needs a value, or is no word of this file");
+            throw entry.fault(Secrets.quote(entry.text()) + " needs a value, or is no word of this file");
         }
         String word = TypedText.syntax(parts.group(1)).toLowerCase(Locale.ROOT);
         String rest = parts.group(2);

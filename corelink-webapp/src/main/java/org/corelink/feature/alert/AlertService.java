@@ -56,6 +56,9 @@ public final class AlertService implements AutoCloseable {
     /** Nodes publish their GPU-hours in turns, so a report needs more time. */
     private static final long LOADED = Duration.ofMinutes(10).toNanos();
 
+    /** By then, the other nodes have published their labels. */
+    private static final long LABELS_KNOWN = Duration.ofSeconds(30).toNanos();
+
     /** Time for the answer to a test, during which a page waits: less than the minute that proxies allow. */
     private static final Duration TEST_ANSWER = Duration.ofSeconds(45);
 
@@ -75,9 +78,10 @@ public final class AlertService implements AutoCloseable {
     private final AlertPublisher publisher;
     private final UserMessages users;
     private final DueReports dueReports;
-    private final ActiveAlerts alertmanager = new ActiveAlerts();
+    private final ActiveAlerts alertmanager;
     private final long startNanos = System.nanoTime();
     private final SleepMeter sleep = new SleepMeter();
+    private List<String> reportWarnings = List.of();
     private @Nullable AlertCopy copy;
     private volatile AlertStatus status = AlertStatus.NONE;
 
@@ -92,6 +96,7 @@ public final class AlertService implements AutoCloseable {
         reports = new ReportSender(usage, deliveries);
         dispatcher = new AlertDispatcher(records.load());
         users = new UserMessages(dispatcher.records(), new SearchBells(options.data()));
+        alertmanager = new ActiveAlerts(dispatcher.records());
         dueReports = new DueReports(dispatcher.records());
         publisher = new AlertPublisher(dispatcher, records, options, publish, now());
     }
@@ -180,7 +185,19 @@ public final class AlertService implements AutoCloseable {
                     .look(settings.reports(), ZoneId.systemDefault(), now)
                     .forEach(mail -> deliver(mail, source(settings)));
         }
+        checkReports(settings, view, now);
         status = AlertStatus.of(content, result);
+    }
+
+    /** Logs each warning once. */
+    private void checkReports(AlertSettings settings, ClusterView view, Moment now) {
+        List<String> warnings = settings.reports().isEmpty() || now.nanos() - startNanos < LABELS_KNOWN
+                ? List.of()
+                : ReportLabels.of(view).warnings(settings.reports());
+        warnings.stream()
+                .filter(warning -> !reportWarnings.contains(warning))
+                .forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        reportWarnings = warnings;
     }
 
     private Source source(AlertSettings settings) {
@@ -208,11 +225,8 @@ public final class AlertService implements AutoCloseable {
         if (managers.isEmpty()) {
             return;
         }
-        List<Alert> loud = result.alerts().stream()
-                .filter(alert -> !result.silent().contains(alert.subject()))
-                .toList();
         alertmanager
-                .look(loud, settings, now)
+                .look(result.alerts(), result.silent(), settings, now)
                 .ifPresent(change -> managers.forEach(channel -> {
                     List<WebRequest> requests = WebRequest.alertmanager(
                             channel, change.active(), change.ended(), source(settings), now.time());
@@ -315,7 +329,7 @@ public final class AlertService implements AutoCloseable {
 
     /** The text of the file, without secrets. */
     public String text() throws IOException {
-        return Secrets.hide(file.text());
+        return AlertFile.withoutSecrets(file.text());
     }
 
     /**

@@ -115,7 +115,18 @@ record ChannelLine(SettingsEntry entry, Channel.Type type, String text) {
 
     /** The words of a line for mail: addresses, and options with their values. */
     List<String> words() throws SettingsException {
-        return entry.words(NAMED_SENDER.matcher(text).replaceAll("=\"$1\"").replace(';', ' '));
+        List<String> words =
+                entry.words(NAMED_SENDER.matcher(text).replaceAll("=\"$1\"").replace(';', ' '));
+        for (String word : words) {
+            Optional<String> secret = Secrets.secretOption(word);
+            if (secret.isPresent()) {
+                throw entry.fault(
+                        "\"" + secret.get() + "\" is not an option, and passwords don't belong in this file. Save the"
+                                + " password as smtp-password in the data directory, and write user=NAME"
+                                + " password-file=smtp-password");
+            }
+        }
+        return words;
     }
 
     /** The names of the options among these words. */
@@ -134,14 +145,14 @@ record ChannelLine(SettingsEntry entry, Channel.Type type, String text) {
             if (sign < 0) {
                 recipients.add(recipient(word));
             } else if (options.put(option(word.substring(0, sign)), word.substring(sign + 1)) != null) {
-                throw entry.fault("\"" + word + "\" is the second value of this option");
+                throw entry.fault(Secrets.quote(word) + " is the second value of this option");
             }
         }
         if (recipients.isEmpty() || !options.containsKey("smtp")) {
             throw entry.fault("mail needs an address and a server, such as: mail ops@lab.example " + SERVER_EXAMPLE);
         }
         if (!isServer(options.get("smtp"))) {
-            throw entry.fault("\"" + options.get("smtp") + "\" is no mail server. Write " + SERVER_EXAMPLE);
+            throw entry.fault(Secrets.quote(options.get("smtp")) + " is no mail server. Write " + SERVER_EXAMPLE);
         }
         if (options.getOrDefault("from", "corelink").isBlank()) {
             throw entry.fault("from= needs an address, such as from=corelink@lab.example");
@@ -176,7 +187,7 @@ record ChannelLine(SettingsEntry entry, Channel.Type type, String text) {
     private String recipient(String word) throws SettingsException {
         String address = AROUND_ADDRESS.matcher(word).replaceAll("");
         if (!MAIL_ADDRESS.matcher(address).matches()) {
-            throw entry.fault("\"" + word + "\" is no mail address, such as ops@lab.example");
+            throw entry.fault(Secrets.quote(word) + " is no mail address, such as ops@lab.example");
         }
         if (type == Channel.Type.MAIL && address.contains(Channel.USER)) {
             throw entry.fault("mail to the owner of a program begins with user-mail: user-mail " + address);

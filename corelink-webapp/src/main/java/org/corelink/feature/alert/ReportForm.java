@@ -41,18 +41,21 @@ public class ReportForm {
      *
      * @param channel its recipients, and the last response
      * @param subject the label of its nodes; empty for the whole cluster
+     * @param warning if no node has that label; empty otherwise
      */
-    public record ReportRow(ChannelLine channel, String subject, boolean people) {}
+    public record ReportRow(ChannelLine channel, String subject, String warning, boolean people) {}
 
     public List<ReportRow> getReports() {
-        return settings.reports().stream().map(this::row).toList();
+        ReportLabels labels = ReportLabels.of(cluster);
+        return settings.reports().stream().map(report -> row(report, labels)).toList();
     }
 
-    private ReportRow row(Report report) {
+    private ReportRow row(Report report, ReportLabels labels) {
         String recipients = String.join(", ", report.channel().arguments());
         return new ReportRow(
                 ChannelLine.of(report.hash(), recipients, lastResponse(report), Optional.empty(), zone),
-                report.subject(),
+                labels.describe(report),
+                labels.warning(report).orElse(""),
                 report.hasPeople());
     }
 
@@ -65,11 +68,9 @@ public class ReportForm {
 
     /** The labels of all nodes, such as {@code team=vision}. */
     public List<String> getLabels() {
-        return cluster.nodes().stream()
-                .flatMap(node -> node.state().host().system().labels().stream())
+        return ReportLabels.of(cluster).known().stream()
                 .filter(label -> !SETTINGS.contains(label.name()))
                 .map(Label::toString)
-                .distinct()
                 .sorted()
                 .toList();
     }

@@ -3,7 +3,9 @@ package org.corelink.feature.alert;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.files.KnownWords;
@@ -29,10 +31,22 @@ record ReportLine(SettingsEntry entry, String text) {
     /** The value of a mistyped {@code smtp=}. */
     private static final Pattern SERVER = Pattern.compile(".*:[0-9]+");
 
+    /** Marks a label whose name would be mistaken for an option: {@code label=server=dgx}. */
+    private static final String LABEL = "label=";
+
+    private static final Set<String> RECIPIENT_NAMES =
+            Set.of("to", "cc", "bcc", "mail", "email", "recipient", "recipients");
+    private static final Set<String> SERVER_NAMES =
+            Set.of("server", "relay", "port", "smpt", "stmp", "smtps", "smtp-server", "smtp-host", "smtp-port");
+    private static final Set<String> OTHER_MAIL_NAMES =
+            Set.of("subject", "reply-to", "replyto", "sender", "form", "username", "login", "tls", "ssl", "starttls");
+
     /** The line of a report; {@code words} follow {@code report mail}. */
     static String write(String words, @Nullable Label label, boolean hasPeople) {
         return WORD + " mail " + words
-                + (label == null ? "" : " " + label.name() + "=\"" + label.value() + "\"")
+                + (label == null
+                        ? ""
+                        : " " + (isReserved(label.name()) ? LABEL : "") + label.name() + "=\"" + label.value() + "\"")
                 + (hasPeople ? " " + PEOPLE : "")
                 + " monthly";
     }
@@ -51,10 +65,12 @@ record ReportLine(SettingsEntry entry, String text) {
             if (isMail(word)) {
                 mail.add(word);
             } else if (word.indexOf('=') >= 0) {
+                Label next = label(word);
                 if (label != null) {
-                    throw entry.fault("\"" + word + "\" is the second label. Write a line for each");
+                    throw entry.fault(
+                            "\"" + Secrets.hidden(next.name()) + "\" is the second label. Write a line for each");
                 }
-                label = label(word);
+                label = next;
             } else {
                 hasPeople |= word(word).equals(PEOPLE);
             }
@@ -70,20 +86,56 @@ record ReportLine(SettingsEntry entry, String text) {
     }
 
     private Label label(String word) throws SettingsException {
-        if (SERVER.matcher(word).matches()) {
-            throw entry.unknown(word.substring(0, word.indexOf('=')), ChannelLine.MAIL_OPTIONS);
+        boolean isMarked = word.startsWith(LABEL) && word.indexOf('=', LABEL.length()) >= 0;
+        if (!isMarked) {
+            requireNoOption(word);
         }
         try {
-            return Label.parse(word);
+            return Label.parse(isMarked ? word.substring(LABEL.length()) : word);
         } catch (IllegalArgumentException e) {
             throw entry.fault(e.getMessage());
         }
     }
 
+    private void requireNoOption(String word) throws SettingsException {
+        String name = word.substring(0, word.indexOf('='));
+        Optional<String> advice = advice(name.toLowerCase(Locale.ROOT));
+        if (SERVER.matcher(word).matches()) {
+            throw entry.unknown(name, ChannelLine.MAIL_OPTIONS);
+        }
+        if (advice.isPresent()) {
+            throw entry.fault("\"" + name + "\" is not an option of a report. " + advice.get()
+                    + ". For a node label with this name, write " + LABEL + name + "=VALUE");
+        }
+    }
+
+    /** What to write instead, if the name is more likely meant as an option than as a label. */
+    private static Optional<String> advice(String name) {
+        if (RECIPIENT_NAMES.contains(name)) {
+            return Optional.of("List all recipients without a prefix");
+        }
+        if (SERVER_NAMES.contains(name)) {
+            return Optional.of("Write smtp=HOST:PORT");
+        }
+        if (WORDS.contains(name)) {
+            return Optional.of("Write " + name + " without a value");
+        }
+        return OTHER_MAIL_NAMES.contains(name)
+                ? Optional.of("The options are " + String.join(", ", new TreeSet<>(ChannelLine.MAIL_OPTIONS)))
+                : Optional.empty();
+    }
+
+    private static boolean isReserved(String name) {
+        return advice(name).isPresent()
+                || LABEL.equals(name + "=")
+                || ChannelLine.MAIL_OPTIONS.contains(name)
+                || Secrets.secretOption(name).isPresent();
+    }
+
     private String word(String typed) throws SettingsException {
         String word = typed.toLowerCase(Locale.ROOT);
         if (!WORDS.contains(word)) {
-            throw entry.fault("\"" + typed + "\" is no mail address, such as head@lab.example"
+            throw entry.fault(Secrets.quote(typed) + " is no mail address, such as head@lab.example"
                     + KnownWords.nearest(word, WORDS)
                             .map(near -> ". Did you mean \"" + near + "\"?")
                             .orElse(", and not one of the words " + String.join(", ", WORDS)));

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -41,6 +42,8 @@ record WebRequest(URI address, String json) {
     private static final int NTFY_HIGH = 4;
     private static final int NTFY_NORMAL = 3;
     private static final Duration LIFETIME = Duration.ofMinutes(5);
+
+    private static final Set<String> CRITICAL = Set.of(BuiltInRules.DOWN, BuiltInRules.LOST);
 
     /** The request for a message; not for mail, commands and Alertmanager. */
     static WebRequest of(Channel channel, Notification message) {
@@ -176,6 +179,7 @@ record WebRequest(URI address, String json) {
                 .toList();
     }
 
+    /** {@code host}, {@code gpu} and {@code severity} mean the same as in prometheus-rules.yml, where {@code node} is the id. */
     private static String alertmanager(Alert alert, Source source, Instant end) {
         AlertSubject subject = alert.subject();
         return JsonFields.toText(json -> json.object(
@@ -183,8 +187,10 @@ record WebRequest(URI address, String json) {
                         labels -> labels.text("alertname", subject.rule())
                                 .text("cluster", source.cluster())
                                 .text("node", subject.node() == null ? null : alert.host())
+                                .text("host", subject.node() == null ? null : alert.host())
                                 .text("id", subject.node())
-                                .text("gpu", subject.gpu()))
+                                .text("gpu", subject.gpu())
+                                .text("severity", CRITICAL.contains(subject.rule()) ? "critical" : "warning"))
                 .object("annotations", texts -> texts.text("summary", alert.line()))
                 .text("startsAt", alert.since())
                 .text("endsAt", end)

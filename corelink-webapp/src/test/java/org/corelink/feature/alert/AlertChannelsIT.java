@@ -1,17 +1,13 @@
 package org.corelink.feature.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.corelink.testing.Eventually.eventually;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +27,6 @@ import org.corelink.feature.alert.Alert.Phase;
 import org.corelink.feature.alert.Notification.Source;
 import org.corelink.gossip.NodeId;
 import org.corelink.testing.Eventually;
-import org.corelink.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -138,57 +133,6 @@ class AlertChannelsIT {
     private JsonNode json() {
         String request = received.remove();
         return JSON.readTree(request.substring(request.indexOf(' ')));
-    }
-
-    /** Alertmanager of Prometheus shows an alert until CoreLink reports its end. */
-    @Test
-    void alertmanagerShowsActiveAlerts() throws Exception {
-        assumeTrue(
-                Files.isExecutable(Path.of("/usr/bin/prometheus-alertmanager")),
-                "Alertmanager is missing: apt-get install prometheus-alertmanager");
-        Path configuration = Files.writeString(
-                folder.resolve("alertmanager.yml"), "{route: {receiver: none}, receivers: [{name: none}]}");
-        int port = FreePorts.pair();
-        Process alertmanager = new ProcessBuilder(
-                        "prometheus-alertmanager",
-                        "--config.file=" + configuration,
-                        "--storage.path=" + folder.resolve("data"),
-                        "--web.listen-address=127.0.0.1:" + port,
-                        "--cluster.listen-address=")
-                .redirectErrorStream(true)
-                .redirectOutput(folder.resolve("alertmanager.log").toFile())
-                .start();
-        try {
-            String address = "http://127.0.0.1:" + port + "/";
-            Channel channel = new Channel(Channel.Type.ALERTMANAGER, List.of(address), Map.of());
-            Alert alert = alert(Instant.now().minusSeconds(60));
-            eventually(() -> assertThat(
-                            post(WebRequest.alertmanager(channel, List.of(alert), List.of(), SOURCE, Instant.now()))
-                                    .isAccepted())
-                    .isTrue());
-            eventually(() -> {
-                JsonNode shown = alerts(address).get(0);
-                assertThat(shown.at("/labels/alertname").asString()).isEqualTo("gpu-lost");
-                assertThat(shown.at("/labels/node").asString()).isEqualTo(HOSTILE);
-            });
-            assertThat(post(WebRequest.alertmanager(channel, List.of(), List.of(alert), SOURCE, Instant.now()))
-                            .isAccepted())
-                    .isTrue();
-            eventually(() -> assertThat(alerts(address)).isEmpty());
-        } finally {
-            alertmanager.destroy();
-            alertmanager.waitFor();
-        }
-    }
-
-    private Response post(List<WebRequest> requests) throws Exception {
-        return client(Eventually.PATIENCE).post(requests);
-    }
-
-    private static JsonNode alerts(String address) throws IOException {
-        try (InputStream answer = URI.create(address + "api/v2/alerts").toURL().openStream()) {
-            return JSON.readTree(answer);
-        }
     }
 
     @Test

@@ -81,6 +81,7 @@ class DueReportsTest {
     @ParameterizedTest
     @CsvSource({
         "Asia/Tokyo, 2026-12-01T00:59:00Z, 2026-12-01T01:00:00Z",
+        "Pacific/Auckland, 2026-12-01T00:59:00Z, 2026-12-01T01:00:00Z",
         "America/New_York, 2026-12-01T12:59:00Z, 2026-12-01T13:00:00Z",
         "UTC, 2026-12-01T07:59:00Z, 2026-12-01T08:00:00Z"
     })

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.corelink.files.LongWords;
 import org.corelink.files.SettingsFile;
 import org.corelink.files.SettingsFile.SettingsException;
@@ -72,15 +73,91 @@ class ReportLineTest {
                 "report mail head@lab.example smtp=localhost weekly | \"weekly\" is no mail address, such as"
                         + " head@lab.example, and not one of the words ",
                 "report mail head@lab.example smtp=localhost poeple | Did you mean \"people\"?",
-                "report mail head@lab.example smtp=localhost team=a rack=r1 | \"rack=r1\" is the second label",
+                "report mail head@lab.example smtp=localhost team=a rack=r1 | \"rack=...\" is the second label",
                 "report mail head@lab.example smtp=localhost Team=a | Write team",
                 "report mail head@lab smtp=localhost:99999 | is no mail server",
+                "report mail head@lab.example smtp=localhost cc=dean@lab.example | List all recipients",
+                "report mail head@lab.example smtp=localhost BCC = dean@lab.example | List all recipients",
+                "report mail head@lab.example smtp=localhost port=587 | Write smtp=HOST:PORT",
+                "report mail head@lab.example smtp=localhost team=a smpt=relay | Write smtp=HOST:PORT",
+                "report mail head@lab.example smtp=localhost people=yes | Write people without a value",
+                "report mail head@lab.example smtp=localhost subject=\"GPU usage\" | The options are from, ",
                 "reprot mail head@lab.example | Did you mean \"report\"?",
             })
     void aMistakeIsExplained(String line, String reason) {
         assertThatThrownBy(() -> read("name lab", line))
                 .hasMessageStartingWith("line 2: ")
                 .hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "report mail a@lab.example smtp=localhost password=hunter2 monthly",
+                "report mail a@lab.example smtp=localhost team=a Passwd = hunter2",
+                "report mail a@lab.example smtp=localhost smtp-pass:hunter2",
+                "report mail a@lab.example smtp=localhost api_key=\"my hunter2\"",
+                "report mail a@lab.example smtp=localhost password hunter2",
+                "mail a@lab.example smtp=localhost user=a password=my@hunter2",
+                "mail a@lab.example smtp=localhost pw:hunter2",
+                "user-mail {user}@lab.example smtp=localhost token=hunter2",
+                "mail a@lab.example smtp=anna:hunter2@smtp.lab.example:587",
+                "mail a@lab.example smtp=smtps://anna@lab.example:hunter2@smtp.lab.example",
+                "report mail anna:hunter2@lab.example smtp=localhost",
+                "report mail https://hooks.example/services/hunter2",
+                "password = hunter2",
+                "webhook https://anna:hunter2@hooks.example/a",
+            })
+    void secretReachesNeitherTheMessageNorThePage(String line) {
+        assertThatThrownBy(() -> read(line)).hasMessageStartingWith("line 1: ").hasMessageNotContaining("hunter2");
+        assertThat(AlertFile.withoutSecrets("name lab\n" + line + "\n"))
+                .startsWith("name lab\n")
+                .doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                CHANNEL,
+                CHANNEL + " # password = in the safe",
+                "mail token@lab.example, mailto:pass@lab.example smtp=secret.lab.example:25 from=\"Token service"
+                        + " <a@lab.example>\"",
+                "mail:ops@lab.example smtp=localhost:25,from=a@lab.example",
+                "report mail a@lab.example smtp=localhost compass=north",
+                "report mail a@lab.example smtp=localhost team=\"top secret lab\"",
+                "command /usr/local/bin/page --token=abc anna:b@c",
+            })
+    void validLineStaysAsItIsOnThePage(String line) throws SettingsException {
+        read(line);
+        assertThat(AlertFile.withoutSecrets(line)).isEqualTo(line);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"server", "user", "token", "people", "label", "team"})
+    void labelOfAnyNameCanBeWritten(String name) throws SettingsException {
+        Label label = new Label(name, "dgx 1");
+        assertThat(read(CHANNEL, ReportLine.write("a@lab.example", label, false)))
+                .extracting(Report::label)
+                .containsExactly(label);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "team=vision | team=vision | ''",
+                "label=team=vision | team=vision | ''",
+                "team=visoin | team=visoin | No node has the label team=visoin, so this report will be empty. Did you",
+                "team=* | team=* | No node has the label team=*,",
+                "kennwort=hunter2 | kennwort=... | No node has a label named \"kennwort\",",
+                "period=monthly | period=... | No node has a label named \"period\",",
+            })
+    void labelThatNoNodeHasGetsAWarning(String word, String shown, String warning) throws SettingsException {
+        ReportLabels labels = new ReportLabels(Set.of(new Label("team", "vision")));
+        Report report = read(CHANNEL, "report mail a@lab.example " + word).getFirst();
+        assertThat(labels.describe(report)).isEqualTo(shown);
+        assertThat(labels.warning(report).isEmpty()).isEqualTo(warning.isEmpty());
+        assertThat(labels.warning(report).orElse("")).startsWith(warning).doesNotContain("hunter2");
     }
 
     @Test
