@@ -3,8 +3,8 @@ package org.corelink.gossip.net;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InterfaceAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -15,9 +15,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Enumeration;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.net.Link.Subnet;
+import org.corelink.shared.RegularFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,46 +36,26 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class NetworkInterfaces {
-    /** Beginnings of the names of bridges and virtual cables of containers and virtual machines. */
-    private static final List<String> VIRTUAL =
-            List.of("docker", "veth", "br-", "virbr", "vnet", "tun", "tap", "podman", "cni", "cali", "flannel", "lxc");
-
     private static final Path DEVICES = Path.of("/sys/class/net");
-    private static final Path ROUTES = Path.of("/proc/net/route");
-
-    /** The beginning of the line of a default route, after the name of its interface. */
-    private static final String DEFAULT_ROUTE = "\t00000000\t";
 
     private NetworkInterfaces() {}
 
     static List<Nic> scan() throws SocketException {
+        NetworkTopology topology = NetworkTopology.ofThisHost();
         List<Nic> nics = new ArrayList<>();
         Enumeration<NetworkInterface> found = NetworkInterface.getNetworkInterfaces();
         while (found.hasMoreElements()) {
-            nics.add(nic(found.nextElement()));
+            nics.add(nic(found.nextElement(), topology));
         }
-        String first = ofDefaultRoute();
-        nics.sort(Comparator.comparing(nic -> !nic.name().equals(first)));
+        nics.sort(Comparator.comparing(nic -> !topology.isPrimary(nic.name())));
         return nics;
-    }
-
-    /** The interface of the default route; empty if there is none. Of several, the kernel lists the preferred one first. */
-    private static String ofDefaultRoute() {
-        try (Stream<String> lines = Files.lines(ROUTES, US_ASCII)) {
-            return lines.filter(line -> line.contains(DEFAULT_ROUTE))
-                    .map(line -> line.substring(0, line.indexOf('\t')))
-                    .findFirst()
-                    .orElse("");
-        } catch (IOException | UncheckedIOException e) {
-            return ""; // The order matters only with several interfaces.
-        }
     }
 
     /** Whether a cable is plugged in, as far as the kernel knows. */
     static boolean hasCarrier(Link link) {
         try {
-            return !Files.readString(DEVICES.resolve(link.nic()).resolve("carrier"), US_ASCII)
-                    .startsWith("0");
+            byte[] carrier = RegularFile.head(DEVICES.resolve(link.nic()).resolve("carrier"), 1);
+            return !new String(carrier, US_ASCII).equals("0");
         } catch (NoSuchFileException e) {
             return !Files.isDirectory(DEVICES); // The interface is gone, or this system has no such files.
         } catch (IOException e) {
@@ -82,7 +63,7 @@ public final class NetworkInterfaces {
         }
     }
 
-    private static Nic nic(NetworkInterface found) throws SocketException {
+    private static Nic nic(NetworkInterface found, NetworkTopology topology) throws SocketException {
         List<Subnet> subnets = new ArrayList<>();
         for (InterfaceAddress bound : found.getInterfaceAddresses()) {
             if (bound.getAddress() instanceof Inet4Address address) {
@@ -92,17 +73,17 @@ public final class NetworkInterfaces {
         if (subnets.isEmpty()) { // Of no use, so that its kind does not matter: on a host of containers, most are such.
             return new Nic(found.getName(), found.getIndex(), false, Nic.Kind.BROADCAST, subnets);
         }
-        return new Nic(found.getName(), found.getIndex(), found.isUp(), kind(found), subnets);
+        return new Nic(found.getName(), found.getIndex(), found.isUp(), kind(found, topology), subnets);
     }
 
-    private static Nic.Kind kind(NetworkInterface found) throws SocketException {
+    private static Nic.Kind kind(NetworkInterface found, NetworkTopology topology) throws SocketException {
         if (found.isLoopback()) {
             return Nic.Kind.LOOPBACK;
         }
         if (found.isPointToPoint()) {
             return Nic.Kind.POINT_TO_POINT;
         }
-        return isVirtual(found.getName()) ? Nic.Kind.VIRTUAL : Nic.Kind.BROADCAST;
+        return topology.isVirtual(found.getName()) ? Nic.Kind.VIRTUAL : Nic.Kind.BROADCAST;
     }
 
     /** The links that {@code config} asks for among {@code nics}, in their order; {@code lo} last. */
@@ -155,10 +136,25 @@ public final class NetworkInterfaces {
         return choose(nics, config).stream().allMatch(Link::isLoopback) ? unusedPublic(nics, config) : List.of();
     }
 
+    /** The interface on the subnet of {@code address}, if a node with this configuration uses none there. */
+    public static Optional<String> unusedLeadingTo(InetAddress address, GossipConfig config) throws SocketException {
+        return unusedLeadingTo(address, scan(), config);
+    }
+
+    static Optional<String> unusedLeadingTo(InetAddress address, List<Nic> nics, GossipConfig config) {
+        return address.isLoopbackAddress() || Link.leadingTo(address, choose(nics, config)) != null
+                ? Optional.empty()
+                : nics.stream()
+                        .filter(nic ->
+                                nic.usable() && nic.subnets().stream().anyMatch(subnet -> subnet.contains(address)))
+                        .map(Nic::name)
+                        .findFirst();
+    }
+
     /** Orders the names of interfaces: that of the default route first, virtual bridges last. */
     public static Comparator<String> byUse() {
-        String first = ofDefaultRoute();
-        return Comparator.comparing((String name) -> !name.equals(first)).thenComparing(NetworkInterfaces::isVirtual);
+        NetworkTopology topology = NetworkTopology.ofThisHost();
+        return Comparator.comparing((String name) -> !topology.isPrimary(name)).thenComparing(topology::isVirtual);
     }
 
     private static boolean hasAddress(Nic nic, Inet4Address address) {
@@ -170,14 +166,9 @@ public final class NetworkInterfaces {
         return false;
     }
 
-    /** A bridge of which all ports are virtual connects no hosts, whatever its name. */
+    /** Whether an interface only leads to this host's containers and VMs, or into a tunnel. */
     public static boolean isVirtual(String name) {
-        String[] ports = DEVICES.resolve(name).resolve("brif").toFile().list();
-        return hasVirtualName(name) || (ports != null && Stream.of(ports).allMatch(NetworkInterfaces::hasVirtualName));
-    }
-
-    private static boolean hasVirtualName(String name) {
-        return VIRTUAL.stream().anyMatch(name::startsWith);
+        return NetworkTopology.ofThisHost().isVirtual(name);
     }
 
     private static Link link(Nic nic, GossipConfig config) {

@@ -48,6 +48,16 @@ class NetworkInterfacesTest {
     }
 
     @Test
+    void unusedInterfaceOnTheSubnetOfANodeIsNamed() {
+        List<Nic> nics = List.of(LO, ETH0, nic("virbr0", Nic.Kind.VIRTUAL, "192.168.122.1/24"));
+        assertThat(NetworkInterfaces.unusedLeadingTo(InetAddress.ofLiteral("192.168.122.9"), nics, AUTOMATIC))
+                .contains("virbr0");
+        assertThat(Stream.of("192.168.1.9", "10.9.9.9", "127.0.0.1").map(InetAddress::ofLiteral))
+                .allMatch(other -> NetworkInterfaces.unusedLeadingTo(other, nics, AUTOMATIC)
+                        .isEmpty());
+    }
+
+    @Test
     void withoutAnyLanTheMachineTalksToItself() {
         assertThat(chosen(AUTOMATIC, LO, PUBLIC, DOWN)).containsExactly("lo 127.0.0.1");
         assertThat(chosen(AUTOMATIC.withInterfaces(List.of("eth7")), LO, ETH0)).containsExactly("lo 127.0.0.1");

@@ -12,6 +12,7 @@ import org.corelink.exec.ProgramResult;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.MulticastCheck;
 import org.corelink.gossip.MulticastCheck.Sender;
+import org.corelink.gossip.net.NetworkInterfaces;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.machine.ClusterFindings;
@@ -19,6 +20,7 @@ import org.corelink.host.machine.ClusterFindings.ClusterSettings;
 import org.corelink.host.machine.Finding;
 import org.corelink.host.machine.Finding.Severity;
 import org.corelink.host.machine.HostFacts;
+import org.corelink.host.machine.NodePath;
 import org.corelink.host.machine.PathSurvey;
 import org.corelink.host.machine.PathSurvey.OnlyIpv6Exception;
 import org.corelink.host.machine.Prerequisites;
@@ -93,7 +95,9 @@ final class CheckCommand extends HostCommand {
     private List<Finding> path(String name, Host host, MulticastCheck heard) throws IOException, InterruptedException {
         Requirements requirements = container.requirements(gossip().given().port());
         try {
-            return PathSurvey.to(name, requirements, host.attachments()).findings(requirements, heard);
+            NodePath path = PathSurvey.to(name, requirements, host.attachments());
+            return path.findings(
+                    requirements, heard, NetworkInterfaces.unusedLeadingTo(path.address(), gossip().config()));
         } catch (OnlyIpv6Exception e) {
             return List.of(new Finding(
                     Severity.FAIL,

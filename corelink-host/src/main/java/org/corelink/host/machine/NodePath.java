@@ -23,8 +23,9 @@ public record NodePath(InetAddress address, boolean isLocal, PortAnswer console,
      * Turns the route to a node and its heartbeats into findings.
      *
      * @param heard the multicasts that arrive here
+     * @param unusedInterface the interface that leads to the node, if CoreLink doesn't use it
      */
-    public List<Finding> findings(Requirements requirements, MulticastCheck heard) {
+    public List<Finding> findings(Requirements requirements, MulticastCheck heard, Optional<String> unusedInterface) {
         List<Finding> findings = new ArrayList<>();
         String text = address.getHostAddress();
         findings.add(
@@ -40,7 +41,13 @@ public record NodePath(InetAddress address, boolean isLocal, PortAnswer console,
         Optional<Sender> sender = heard.senders().stream()
                 .filter(each -> each.address().equals(address))
                 .findFirst();
-        findings.add(heartbeats(sender.orElse(null), heard, requirements.gossipPort()));
+        findings.add(unusedInterface
+                .map(name -> Finding.warn(
+                        "Multicast",
+                        text + " is reached through " + name + ", which CoreLink doesn't use. It uses "
+                                + String.join(", ", heard.interfaces()) + ".",
+                        "Start CoreLink with --interface " + name))
+                .orElseGet(() -> heartbeats(sender.orElse(null), heard, requirements.gossipPort())));
         return findings;
     }
 

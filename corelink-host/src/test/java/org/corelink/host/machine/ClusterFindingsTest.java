@@ -78,16 +78,25 @@ class ClusterFindingsTest {
     @Test
     void pathToHealthyNodeHasNoProblem() {
         NodePath path = new NodePath(OTHER, true, PortAnswer.CONSOLE, false);
-        assertThat(path.findings(REQUIREMENTS, heard(node("10.1.2.9", Format.OPEN))))
+        assertThat(path.findings(REQUIREMENTS, heard(node("10.1.2.9", Format.OPEN)), Optional.empty()))
                 .extracting(Finding::severity)
                 .containsOnly(Severity.OK)
                 .hasSize(4);
     }
 
     @Test
+    void unusedInterfaceIsNamedInsteadOfBlamingMulticast() {
+        NodePath path = new NodePath(OTHER, true, PortAnswer.CONSOLE, false);
+        assertThat(path.findings(REQUIREMENTS, heard(), Optional.of("virbr0"))
+                        .getLast()
+                        .advice())
+                .isEqualTo("Start CoreLink with --interface virbr0");
+    }
+
+    @Test
     void brokenPathHasAnAdviceForEachProblem() {
         NodePath path = new NodePath(OTHER, false, PortAnswer.CLOSED, true);
-        assertThat(path.findings(REQUIREMENTS, heard()))
+        assertThat(path.findings(REQUIREMENTS, heard(), Optional.empty()))
                 .allSatisfy(finding -> assertThat(finding.severity()).isEqualTo(Severity.WARN))
                 .extracting(Finding::advice)
                 .satisfiesExactly(
