@@ -85,9 +85,15 @@ install() {
 }
 
 switch() {
-    former=$(readlink "$apps/current" || true)
-    ln -s "$folder" "$apps/.current-$$"
-    mv -T "$apps/.current-$$" "$apps/current"
+    former=$(readlink "$apps/current-$(uname -m)" || readlink "$apps/current" || true)
+    # In a home directory that nodes of different architectures share, bin/corelink hands over to the link for its node.
+    for current in "current-$(uname -m)" current; do
+        ln -s "$folder" "$apps/.current-$$"
+        mv -T "$apps/.current-$$" "$apps/$current"
+    done
+    for current in "$apps"/current-*; do
+        [ "$(readlink "$current")" != "$former" ] || former=
+    done
     ln -sfn "$apps/current/bin/corelink" "$link"
     say "CoreLink $version is ready: $link"
     [ -z "$former" ] || [ "$former" = "$folder" ] \

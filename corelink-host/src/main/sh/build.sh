@@ -1,9 +1,11 @@
 # shellcheck shell=bash
 # Builds the application image once for each state of the sources. To be sourced, after prerequisites.sh.
 #
-# The image is in corelink-host/target/apps/<hash of the sources>/. A complete image is renamed to this folder, so a
+# The image is in corelink-host/target/apps/<hash of the sources>-<architecture>/. A complete image is renamed to this folder, so a
 # failed or interrupted build leaves none. A running CoreLink holds a shared lock on its image, so a newer build neither
 # changes nor deletes it.
+#
+# Several nodes can share a clone. NFS only passes locks of regular files on to other nodes, and an exclusive lock needs write access.
 
 # source_stamp ROOT: prints a hash of all sources of the image.
 source_stamp() {
@@ -20,14 +22,16 @@ build() {
     local root=$1 stamp apps
     stamp=$(source_stamp "$root")
     apps=$root/corelink-host/target/apps
-    IMAGE=$apps/$stamp
+    IMAGE=$apps/$stamp-$(uname -m)
     [[ -d $IMAGE ]] && return
     # These are separators in a class path.
     [[ $root/ != *:* && $root/ != *!/* ]] || end "$FAILED" \
         "Java cannot use a folder whose name has a colon, or ends with an exclamation mark. Rename $root"
     need_jdk
     need_command maven mvn
-    exec 9<"$root/pom.xml"
+    { as_owner "$root" mkdir -p "$apps" && as_owner "$root" touch "$apps/.lock"; } \
+        || end "$FAILED" "$apps is not writable. Clone CoreLink to a folder that belongs to you."
+    exec 9>>"$apps/.lock"
     flock -n 9 || { say "waiting for another build to end" && flock 9; }
     if [[ ! -d $IMAGE ]]; then
         make_image "$root" "$stamp" "$apps"
@@ -36,9 +40,15 @@ build() {
     exec 9<&-
 }
 
+# hold_image: keeps IMAGE from being deleted while this process or the program that replaces it runs.
+hold_image() {
+    exec 7<"$IMAGE" 8<"$IMAGE/runtime/release"
+    flock -s 7
+    flock -s 8
+}
+
 make_image() {
     local root=$1 stamp=$2 apps=$3 log=$1/corelink-host/target/build.log
-    as_owner "$root" mkdir -p "$apps" || end "$FAILED" "$apps is not writable. Clone CoreLink to a folder that belongs to you."
     say "building CoreLink, which takes minutes the first time (log: $log)"
     as_owner "$root" touch "$log"
     remove_stale_classes "$root"
@@ -48,7 +58,7 @@ make_image() {
     [[ $(source_stamp "$root") == "$stamp" ]] || end "$FAILED" "The sources changed during the build. Run it again."
     as_owner "$root" rm -rf "$apps/.new"
     as_owner "$root" cp -a "$root/corelink-host/target/corelink" "$apps/.new"
-    as_owner "$root" mv -T "$apps/.new" "$apps/$stamp"
+    as_owner "$root" mv -T "$apps/.new" "$IMAGE"
 }
 
 build_failed() {
@@ -64,6 +74,9 @@ remove_unused() {
     local apps=$1 stamp=$2 other
     for other in "$apps"/*/; do
         other=${other%/}
-        [[ ${other##*/} == "$stamp" ]] || flock -n -x "$other" rm -rf "$other" || true
+        [[ ${other##*/} != "$stamp"-* ]] || continue
+        # Earlier releases only lock the directory. The rename keeps a partly deleted image from being used.
+        { rm -rf "$apps/.old" && flock -n -x "$other" flock -n -x "$other/runtime/release" mv -T "$other" "$apps/.old" \
+            && rm -rf "$apps/.old"; } || true
     done
 }

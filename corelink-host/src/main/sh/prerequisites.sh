@@ -70,7 +70,14 @@ as_owner() {
 }
 
 is_jdk() {
-    [[ -x $1/bin/javac && -x $1/bin/java ]] && grep -qs "^JAVA_VERSION=\"${JDK_VERSION}[.\"+-]" "$1/release"
+    [[ -x $1/bin/javac && -x $1/bin/java ]] && grep -qs "^JAVA_VERSION=\"${JDK_VERSION}[.\"+-]" "$1/release" && ! is_foreign_jdk "$1"
+}
+
+# is_foreign_jdk FOLDER: whether it is for another architecture, as in a home directory that different nodes share.
+is_foreign_jdk() {
+    local other=aarch64
+    [[ $(uname -m) != aarch64 ]] || other='x86_64|amd64'
+    grep -qsE "^OS_ARCH=\"($other)\"" "$1/release"
 }
 
 # find_jdk: sets JDK to a folder; fails if there is none.

@@ -86,6 +86,7 @@ download_jdk() (
         || download_failed "$work" "$advice"
     [[ $type != jdk ]] || "$work/jdk/bin/java" -version 2>"$work/log" || download_failed "$work" "$advice"
     is_image "$work/jdk" || download_failed "$work" "$advice"
+    ! is_foreign_jdk "$cache/$prefix$release" || release+=-$architecture
     rm -rf "${cache:?}/$prefix$release"
     mv -T "$work/jdk" "$cache/$prefix$release"
 )
