@@ -3,6 +3,7 @@ package org.corelink.server;
 import jakarta.servlet.ServletException;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.util.HashSet;
@@ -22,6 +23,13 @@ import org.corelink.tls.SiteCertificate;
 final class HostNameValve extends ValveBase {
     private static final System.Logger LOG = System.getLogger(HostNameValve.class.getName());
     private static final int MISDIRECTED = 421;
+
+    /** Another site's script can read this, so it has none of the node's names. */
+    private static final String EXPLANATION = """
+        CoreLink isn't set up for the host name in this URL.
+        Use the node's own name or its IP address instead.
+        To allow this name (a DNS alias, a VPN name or a reverse proxy), start CoreLink with --public-name NAME.
+        """;
 
     private final Path certificate;
     private final Supplier<Set<String>> others;
@@ -49,7 +57,9 @@ final class HostNameValve extends ValveBase {
             rejected.log(
                     "the console is not served under the name \"" + host + "\"",
                     "If a reverse proxy or an alias uses this name, start CoreLink with --public-name");
-            response.sendError(MISDIRECTED);
+            response.setStatus(MISDIRECTED);
+            response.setContentType("text/plain;charset=UTF-8");
+            response.getOutputStream().write(EXPLANATION.getBytes(StandardCharsets.UTF_8));
             return;
         }
         getNext().invoke(request, response);

@@ -1,6 +1,7 @@
 package org.corelink.server;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -11,6 +12,7 @@ import org.apache.coyote.http2.Http2Protocol;
 import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.SSLHostConfig;
 import org.apache.tomcat.util.net.SSLHostConfigCertificate;
+import org.apache.tomcat.util.net.TLSClientHelloExtractor;
 import org.corelink.tls.SiteCertificate;
 
 /** The one way in: HTTPS with TLS 1.3, 1.2 too where that is wanted, HTTP/1.1 for WebSockets and HTTP/2 for everything else. */
@@ -29,6 +31,17 @@ final class TlsConnector {
 
     /** Between two requests: a browser's spare connections need not be made anew for every click. */
     private static final int IDLE_MILLIS = 60_000;
+
+    static {
+        // Tomcat has no setting for its response to a request without TLS, only this field.
+        TLSClientHelloExtractor.USE_TLS_RESPONSE = """
+            HTTP/1.1 400 Bad Request
+            Content-Type: text/plain;charset=UTF-8
+            Connection: close
+
+            CoreLink only accepts HTTPS on this port. Change http:// to https:// in the URL.
+            """.replace("\n", "\r\n").getBytes(StandardCharsets.US_ASCII);
+    }
 
     private TlsConnector() {}
 

@@ -123,6 +123,17 @@ class RoutesIT {
         }
     }
 
+    @Test
+    void wrongNameAndWrongSchemeAreExplained() throws Exception {
+        String url = TestConsole.address().toString();
+        assertThat(Shell.run("curl", "-sk", "-H", "Host: gpu1.tailnet.example", url))
+                .contains("--public-name")
+                .doesNotContain("gpu1");
+        assertThat(Shell.run("curl", "-s", "-w", "%{http_code}", url.replace("https:", "http:")))
+                .contains("Change http:// to https://")
+                .endsWith("400");
+    }
+
     private String statusFor(String host, String http, String path) throws Exception {
         String url = TestConsole.address() + path;
         return Shell.run("curl", "-sk", http, "-o", "/dev/null", "-w", "%{http_code}", "-H", "Host: " + host, url);

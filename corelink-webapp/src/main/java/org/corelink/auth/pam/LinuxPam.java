@@ -32,6 +32,9 @@ interface LinuxPam extends PAMLibrary {
     /** Flag of pam_authenticate: rejects accounts without a password, even if the PAM service accepts them. */
     int PAM_DISALLOW_NULL_AUTHTOK = 1;
 
+    /** Result of pam_acct_mgmt: an access rule denies the account. */
+    int PAM_PERM_DENIED = 6;
+
     /** Result of pam_acct_mgmt: the password has expired. */
     int PAM_NEW_AUTHTOK_REQD = 12;
 

@@ -9,6 +9,7 @@ import org.corelink.auth.pam.AccountCheck.PamQuestion;
 import org.corelink.auth.pam.LinuxPam.PamConversation;
 import org.corelink.auth.pam.PamPrompt.Prompter;
 import org.corelink.auth.pam.PamSupervisor.PamProcess;
+import org.corelink.shared.PrintableText;
 import org.jvnet.libpam.impl.PAMLibrary.pam_conv;
 import org.jvnet.libpam.impl.PAMLibrary.pam_handle_t;
 
@@ -25,6 +26,8 @@ final class NativeAccounts implements AccountCheck {
      * signed in. For a password, these count as a refusal, because some modules answer so for unknown names only.
      */
     private static final Set<Integer> UNAVAILABLE = Set.of(3, 4, 5, 9);
+
+    private static final int MAX_NAME_LENGTH = 64;
 
     private final LinuxPam pam = LinuxPam.load();
     private final PamServiceFile service;
@@ -141,7 +144,29 @@ final class NativeAccounts implements AccountCheck {
             }
         }
         int status = pam.pam_acct_mgmt(handle, silent);
+        if (question.password().isPresent()
+                && status != LinuxPam.PAM_SUCCESS
+                && status != LinuxPam.PAM_NEW_AUTHTOK_REQD) {
+            logAccountDenial(question.user(), handle, status);
+        }
         return status == LinuxPam.PAM_SUCCESS ? status : refused("pam_acct_mgmt", handle, status);
+    }
+
+    /** The user only sees the usual refusal, so this is the administrator's only clue. */
+    private void logAccountDenial(String user, pam_handle_t handle, int status) {
+        String next = status == LinuxPam.PAM_PERM_DENIED
+                ? "With SSSD and Active Directory, add \"ad_gpo_map_interactive = +" + service.name()
+                        + "\" to the domain in /etc/sssd/sssd.conf and restart sssd. Otherwise, check the access rules"
+                        + " (FreeIPA HBAC, pam_access) for this service."
+                : "Check whether the account is locked or expired, and whether its directory service is reachable.";
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "The password of {0} was correct, but the account check of PAM service {1} denied the sign-in ({2})."
+                        + " {3}",
+                PrintableText.clean(user, MAX_NAME_LENGTH),
+                service.name(),
+                pam.pam_strerror(handle, status),
+                next);
     }
 
     private int refused(String step, pam_handle_t handle, int status) {
