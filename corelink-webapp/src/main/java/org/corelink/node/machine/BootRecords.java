@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.corelink.exec.Command;
 import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProgramRunner;
+import org.corelink.files.TimedReads;
 import org.corelink.node.machine.PreviousBoot.End;
 import org.corelink.node.system.LoginRecord;
 import org.corelink.shared.PrintableText;
@@ -108,20 +109,23 @@ record BootRecords(Path root, ProgramRunner programs) {
     /** The message with which the kernel has stopped since then; the text is empty if it cannot be read. */
     private Optional<String> crash(Instant alive) {
         return Stream.of(CRASH_FILES)
-                .flatMap(folder -> recentFiles(root.resolve(folder), alive))
-                .map(file -> new String(ProcFiles.bytes(file, MAX_CRASH_BYTES), StandardCharsets.UTF_8))
+                .flatMap(folder -> recentTexts(root.resolve(folder), alive).stream())
                 .map(text -> first(CRASH, text).orElse(""))
                 .reduce((one, other) -> one.isEmpty() ? other : one);
     }
 
-    private static Stream<Path> recentFiles(Path folder, Instant alive) {
-        try (Stream<Path> files = Files.walk(folder, DEPTH)) {
-            return files
-                    .filter(file -> file.getFileName().toString().contains("dmesg") && isNewer(file, alive))
-                    .toList()
-                    .stream();
+    /** kdump often writes to a file server. */
+    private static List<String> recentTexts(Path folder, Instant alive) {
+        try {
+            return TimedReads.call(folder, () -> {
+                try (Stream<Path> files = Files.walk(folder, DEPTH)) {
+                    return files.filter(file -> file.getFileName().toString().contains("dmesg") && isNewer(file, alive))
+                            .map(file -> new String(ProcFiles.bytes(file, MAX_CRASH_BYTES), StandardCharsets.UTF_8))
+                            .toList();
+                }
+            });
         } catch (IOException | UncheckedIOException e) {
-            return Stream.empty();
+            return List.of();
         }
     }
 
@@ -162,7 +166,7 @@ record BootRecords(Path root, ProgramRunner programs) {
             return Optional.empty();
         }
         String log = programs.run(ControllerLog.COMMAND).text();
-        return ControllerLog.powerCut(log, alive.minus(RESTART), next.plus(RESTART), ZoneId.systemDefault())
+        return ControllerLog.powerCut(log, alive, next, ZoneId.systemDefault())
                 .map(event -> PrintableText.clean(event, PreviousBoot.MAX_TEXT));
     }
 
