@@ -2,7 +2,7 @@ package org.corelink.shared;
 
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +17,7 @@ public final class SleepMeter {
 
     private static final System.Logger LOG = System.getLogger(SleepMeter.class.getName());
     private static final Path UPTIME = Path.of("/proc/uptime");
+    private static final int MAX_BYTES = 64;
 
     private long aheadNanos;
     private long wallAheadNanos = wallAheadNanos();
@@ -57,7 +58,8 @@ public final class SleepMeter {
     /** Time since the start of the kernel, also while the host slept. Without it, sleep is not noticed. */
     private static long uptimeNanos() {
         try {
-            String seconds = Files.readString(UPTIME).split(" ", 2)[0];
+            String seconds =
+                    new String(RegularFile.head(UPTIME, MAX_BYTES), StandardCharsets.US_ASCII).split(" ", 2)[0];
             return new BigDecimal(seconds).movePointRight(9).longValue();
         } catch (IOException | NumberFormatException e) {
             LOG.log(System.Logger.Level.DEBUG, "no uptime", e);

@@ -36,6 +36,16 @@ record ArchitectureRule(ArchRule rule, String breach) {
             "java\\.lang\\.Thread#startVirtualThread\\(.*"
                     + "|java\\.util\\.concurrent\\.Executors#newVirtualThreadPerTaskExecutor\\(.*");
 
+    /** These calls block on a named pipe, and most of them have no size limit. {@code RegularFile} checks first. */
+    private static final Ban NO_UNCHECKED_READ = Ban.of(
+            "no unchecked read of a file",
+            "java\\.io\\.(FileInputStream|FileReader)",
+            "java\\.nio\\.file\\.Files#(readString|readAllBytes|readAllLines|lines|newInputStream|newBufferedReader)\\(.*");
+
+    /** {@code DeviceFiles} holds GPU devices open without reading them. The others only read files that the kernel or CoreLink creates. */
+    private static final String MAY_OPEN_ANY_FILE = "org\\.corelink\\.(shared\\.RegularFile|gpu\\.nvml\\.DeviceFiles"
+            + "|api\\.ApiServlet.*|gpu\\.SysfsPcie|node\\.slurm\\.SlurmProcesses)";
+
     /** All of them. */
     static List<ArchitectureRule> all() {
         List<ArchitectureRule> rules = new ArrayList<>(homes());
@@ -59,6 +69,9 @@ record ArchitectureRule(ArchRule rule, String breach) {
         rules.add(new ArchitectureRule(pamAloneKnowsAccounts(), "AccountInventor"));
         rules.add(new ArchitectureRule(buildAloneRehearses(), "RehearsalUser"));
         rules.add(new ArchitectureRule(classes().should(NO_VIRTUAL_THREAD.asCondition()), "VirtualThreadStarter"));
+        rules.add(new ArchitectureRule(
+                classes().that().haveNameNotMatching(MAY_OPEN_ANY_FILE).should(NO_UNCHECKED_READ.asCondition()),
+                "UnboundedReader"));
         rules.add(new ArchitectureRule(classes().should(PossessiveGroups.only()), "GroupRepeater"));
         rules.add(new ArchitectureRule(classes().should(LinearPatterns.only()), "TextRepeater"));
         rules.add(new ArchitectureRule(classes().should(haveTellingNames()), "NodeManager"));

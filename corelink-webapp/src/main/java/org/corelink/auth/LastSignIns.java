@@ -1,6 +1,8 @@
 package org.corelink.auth;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,8 +14,8 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.corelink.shared.Impure;
+import org.corelink.shared.RegularFile;
 
 /** Passes events on to the audit log, and remembers the last sign-in of each person. Any thread. */
 @Impure
@@ -55,8 +57,12 @@ public final class LastSignIns implements AuditLog {
         for (String end : List.of("", ".1", ".2")) {
             Path part = file.resolveSibling(file.getFileName() + end);
             // Each byte is a character, because a damaged line must not end the reading.
-            try (Stream<String> lines = Files.lines(part, StandardCharsets.ISO_8859_1)) {
-                lines.forEach(this::read);
+            try (BufferedReader lines =
+                    new BufferedReader(new InputStreamReader(RegularFile.open(part), StandardCharsets.ISO_8859_1))) {
+                if (Files.size(part) > 2 * AuditFile.FULL) {
+                    throw new IOException("it is larger than any audit log");
+                }
+                lines.lines().forEach(this::read);
             } catch (NoSuchFileException e) {
                 LOG.log(System.Logger.Level.TRACE, "there is no such file", e);
             } catch (IOException | UncheckedIOException e) {

@@ -1,9 +1,8 @@
 package org.corelink.auth;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.corelink.exec.ProcFiles;
 import org.corelink.files.StateFile;
 import org.corelink.shared.Impure;
 
@@ -14,7 +13,6 @@ import org.corelink.shared.Impure;
  */
 @Impure
 public final class SessionFile {
-    private static final System.Logger LOG = System.getLogger(SessionFile.class.getName());
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
     /** Far beyond the size of real session files. */
@@ -43,12 +41,7 @@ public final class SessionFile {
     }
 
     private static SavedSessions.Moment now() {
-        String boot = "";
-        try {
-            boot = Files.readString(BOOT).strip();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "no id of this run of the kernel", e);
-        }
+        String boot = ProcFiles.beginning(BOOT).strip();
         return new SavedSessions.Moment(boot, System.nanoTime(), System.currentTimeMillis());
     }
 }

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.corelink.shared.PrintableText;
+import org.corelink.shared.RegularFile;
 
 /**
  * Reads a text file in which an administrator writes one entry per line. A remark begins with {@code #}, at the start of a line
@@ -21,7 +22,7 @@ import org.corelink.shared.PrintableText;
  */
 public final class SettingsFile {
     /** Far more than anybody writes by hand. */
-    private static final int MAX_BYTES = 1024 * 1024;
+    public static final int MAX_BYTES = 1024 * 1024;
 
     /** A longer one has pasted or damaged text, and would take seconds to search for mistakes. */
     static final int LONGEST_LINE = 16 * 1024;
@@ -47,7 +48,7 @@ public final class SettingsFile {
         if (Files.size(file) > MAX_BYTES) {
             throw new SettingsException("it has more than " + MAX_BYTES + " bytes");
         }
-        return parse(Files.readAllBytes(file));
+        return parse(RegularFile.read(file, MAX_BYTES));
     }
 
     /** A link to a missing file is not the same as no file, whose defaults may admit more people. */

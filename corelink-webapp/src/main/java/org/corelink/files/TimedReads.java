@@ -68,6 +68,7 @@ public final class TimedReads {
                     path);
             throw new UnansweredException(path);
         } catch (InterruptedException e) {
+            blocked.put(path, result);
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading " + path);
         } catch (ExecutionException e) {

@@ -18,6 +18,7 @@ import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.RegularFile;
 
 /**
  * A file with one JSON object per line, the first with the version of the format. A damaged line costs that line only.
@@ -47,7 +48,8 @@ public record JsonLines(Path file) {
 
     /** Cuts off the last line if it has no end: the console was killed while it wrote. */
     void cutTruncatedLine() throws IOException {
-        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+        try (RandomAccessFile open =
+                new RandomAccessFile(RegularFile.requireOrMissing(file).toFile(), "rw")) {
             long end = open.length();
             long complete = end;
             // Usually, the last byte is the end of a line.
@@ -96,7 +98,8 @@ public record JsonLines(Path file) {
 
     private void undo(long before, IOException cause) {
         if (Files.exists(file)) {
-            try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            try (RandomAccessFile open =
+                    new RandomAccessFile(RegularFile.require(file).toFile(), "rw")) {
                 open.setLength(before);
             } catch (IOException e) {
                 cause.addSuppressed(e);
@@ -174,7 +177,7 @@ public record JsonLines(Path file) {
     }
 
     private void requireVersion() throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = RegularFile.open(file)) {
             Matcher head = HEAD.matcher(new String(in.readNBytes(HEAD_BYTES), StandardCharsets.UTF_8));
             if (head.lookingAt() && !head.group(1).equals(Long.toString(VERSION))) {
                 throw new IOException(file + " has the format of a newer release (version " + head.group(1)
@@ -184,7 +187,8 @@ public record JsonLines(Path file) {
     }
 
     private List<String> lastLines(int maxBytes) throws IOException {
-        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "r")) {
+        try (RandomAccessFile open =
+                new RandomAccessFile(RegularFile.require(file).toFile(), "r")) {
             byte[] end = new byte[(int) Math.min(open.length(), maxBytes)];
             boolean whole = end.length == open.length();
             open.seek(open.length() - end.length);

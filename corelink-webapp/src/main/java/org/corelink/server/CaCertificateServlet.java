@@ -4,8 +4,9 @@ import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.InputStream;
 import java.nio.file.Path;
+import org.corelink.shared.RegularFile;
 
 /** Offers the CA's certificate, so that a browser can be taught to trust this console. Public, as it must be. */
 final class CaCertificateServlet extends HttpServlet {
@@ -21,6 +22,8 @@ final class CaCertificateServlet extends HttpServlet {
     protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
         response.setContentType("application/x-pem-file");
         response.setHeader("Content-Disposition", "attachment; filename=\"corelink-ca.pem\"");
-        Files.copy(certificate, response.getOutputStream());
+        try (InputStream in = RegularFile.open(certificate)) {
+            in.transferTo(response.getOutputStream());
+        }
     }
 }

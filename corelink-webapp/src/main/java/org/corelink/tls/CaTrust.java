@@ -3,7 +3,6 @@ package org.corelink.tls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
@@ -13,6 +12,7 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.corelink.shared.RegularFile;
 
 /** TLS contexts for clients: with a single trusted CA, or without verification. */
 public final class CaTrust {
@@ -65,11 +65,14 @@ public final class CaTrust {
 
     /** Certificates in PEM files. */
     public static final class PemCertificate {
+        /** More than a bundle of all public CAs. */
+        static final int MAX_BYTES = 4 << 20;
+
         private PemCertificate() {}
 
         /** The first certificate in a file. */
         public static X509Certificate read(Path pem) throws IOException, CertificateException {
-            return parse(Files.readAllBytes(pem));
+            return parse(RegularFile.read(pem, MAX_BYTES));
         }
 
         /** The first certificate in the content of a file. */

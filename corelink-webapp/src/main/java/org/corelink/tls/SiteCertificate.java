@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import org.apache.tomcat.util.net.jsse.PEMFile;
 import org.corelink.files.ShellWord;
 import org.corelink.files.TypedText;
+import org.corelink.shared.RegularFile;
 import org.corelink.shared.StartException;
 
 /**
@@ -117,7 +118,7 @@ public record SiteCertificate(PrivateKey key, List<X509Certificate> chain) {
             if (Files.size(file) > MAX_BYTES) {
                 throw new StartException(file + " is larger than any certificate. Check the path.");
             }
-            return TypedText.decode(Files.readAllBytes(file))
+            return TypedText.decode(RegularFile.read(file, MAX_BYTES))
                     .lines()
                     .map(String::strip)
                     .collect(Collectors.joining("\n"));

@@ -1,6 +1,6 @@
 package org.corelink.tls;
 
-import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -21,6 +21,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.corelink.shared.Impure;
+import org.corelink.shared.RegularFile;
 import org.corelink.shared.Sha256;
 
 /** The certificate authorities that this host trusts: those of the system, which may include one of the site, or else Java's. */
@@ -46,7 +47,7 @@ public final class TrustedServers {
 
     /** Trust in the authorities of a PEM file. */
     public static SSLContext of(Path bundle) throws IOException {
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(bundle))) {
+        try (InputStream in = new ByteArrayInputStream(RegularFile.read(bundle, CaTrust.PemCertificate.MAX_BYTES))) {
             return of(managers(CertificateFactory.getInstance("X.509").generateCertificates(in)));
         } catch (GeneralSecurityException e) {
             throw new IOException(bundle + " has no usable certificates", e);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.RegularFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +45,8 @@ final class IdentityLock implements AutoCloseable {
         @Nullable FileChannel channel = null;
         boolean taken = false;
         try {
-            channel = FileChannel.open(file, Set.of(CREATE, WRITE), PrivateFile.OWNER_ONLY);
+            channel =
+                    FileChannel.open(RegularFile.requireOrMissing(file), Set.of(CREATE, WRITE), PrivateFile.OWNER_ONLY);
             PrivateFile.giveToOwnerOfFolder(file);
             @Nullable FileLock lock = channel.tryLock();
             taken = lock != null;

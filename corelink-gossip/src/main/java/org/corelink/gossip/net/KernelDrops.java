@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringTokenizer;
+import org.corelink.shared.RegularFile;
 
 /**
  * Counts the datagrams that the kernel dropped before this node could read them. All nodes of a host have a socket with
@@ -31,6 +32,7 @@ final class KernelDrops {
     static final long UNKNOWN = -1;
 
     private static final Path TABLE = Path.of("/proc/net/udp");
+    private static final int MAX_TABLE_BYTES = 16 << 20;
     private static final Path OWN_FILES = Path.of("/proc/self/fd");
     private static final String SOCKET = "socket:[";
 
@@ -68,7 +70,7 @@ final class KernelDrops {
 
     /** Read at once: line by line costs several times as much. */
     private static List<String> lines() throws IOException {
-        return List.of(new String(Files.readAllBytes(TABLE), US_ASCII).split("\n", -1));
+        return List.of(new String(RegularFile.head(TABLE, MAX_TABLE_BYTES), US_ASCII).split("\n", -1));
     }
 
     private void follow(List<DatagramChannel> sockets) {

@@ -19,6 +19,7 @@ import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
 import org.corelink.shared.OthersMay;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.RegularFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 @Impure
 final class GuardedFiles {
     /** Far more than keys and certificates need. */
-    private static final long MAX_BYTES = 64 * 1024;
+    private static final int MAX_BYTES = 64 * 1024;
 
     private final @Nullable UserPrincipal owner;
 
@@ -95,7 +96,7 @@ final class GuardedFiles {
     /** Replaces a file unless it has this text already. */
     void update(Path file, String text) throws IOException {
         if (!Files.exists(file)
-                || !Files.readString(file, StandardCharsets.ISO_8859_1).equals(text)) {
+                || !new String(RegularFile.head(file, text.length() + 1), StandardCharsets.ISO_8859_1).equals(text)) {
             replace(file, text);
         }
     }
@@ -191,7 +192,7 @@ final class GuardedFiles {
         }
         try {
             // Latin-1 decodes all bytes. The caller checks the format.
-            return Files.readString(file, StandardCharsets.ISO_8859_1);
+            return new String(RegularFile.read(file, MAX_BYTES), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             throw unreadable(file, e);
         }

@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.util.concurrent.locks.ReentrantLock;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
+import org.corelink.shared.RegularFile;
 
 /** The data folder of a CoreLink user, with the lock for all writers. Any thread and process. */
 @Impure
@@ -49,8 +50,8 @@ final class StoreFolder {
         try {
             files.createFolder(path);
             files.requirePrivate(path);
-            try (FileChannel channel =
-                            FileChannel.open(files.createEmpty(path.resolve(".lock")), StandardOpenOption.WRITE);
+            try (FileChannel channel = FileChannel.open(
+                            RegularFile.require(files.createEmpty(path.resolve(".lock"))), StandardOpenOption.WRITE);
                     FileLock _ = channel.lock()) {
                 return work.run();
             }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.corelink.files.ForeignFile;
 import org.corelink.search.ModelSize;
 import org.corelink.shared.JsonObject;
 
@@ -40,7 +41,8 @@ final class ModelFiles {
         Path folder = Files.isDirectory(path) ? path : path.toAbsolutePath().getParent();
         double bytes = bytes(Files.isDirectory(path) ? weights(path) : parts(path));
         Path config = folder.resolve("config.json");
-        Optional<Double> cache = Files.exists(config) ? cachePerToken(Files.readString(config)) : Optional.empty();
+        Optional<Double> cache =
+                Files.exists(config) ? cachePerToken(ForeignFile.read(config).orElse("")) : Optional.empty();
         return cache.map(perToken -> new ModelSize(bytes, perToken))
                 .orElseGet(() -> ModelSize.ofWeights(bytes, bytes / BYTES_PER_PARAMETER / BILLION));
     }

@@ -10,9 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.files.SettingsEdit;
+import org.corelink.files.SettingsFile;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.host.cli.DataFolder.Origin;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.RegularFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Model.ArgSpec;
@@ -203,7 +205,7 @@ final class Settings implements IDefaultValueProvider {
      */
     Path save(ParseResult given) throws IOException {
         Path file = files.getLast();
-        byte[] content = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+        byte[] content = Files.exists(file) ? RegularFile.read(file, SettingsFile.MAX_BYTES) : new byte[0];
         try {
             for (OptionSpec option : given.matchedOptions()) {
                 String key = option.longestName().substring(2);

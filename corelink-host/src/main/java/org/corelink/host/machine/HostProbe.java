@@ -25,6 +25,7 @@ import org.corelink.exec.ChildProcess;
 import org.corelink.exec.Command;
 import org.corelink.exec.PasswdFile;
 import org.corelink.files.ForeignFile;
+import org.corelink.files.TimedReads;
 import org.corelink.gossip.net.NetworkInterfaces;
 import org.corelink.host.certificates.HostNames.Attachment;
 import org.corelink.host.certificates.HostNames.HostId;
@@ -160,8 +161,20 @@ public class HostProbe {
     public List<Path> dataFolders() {
         return PasswdFile.homes(ForeignFile.readOrEmpty(PasswdFile.PATH)).stream()
                 .map(home -> home.resolve(".corelink"))
-                .filter(folder -> Files.isDirectory(folder.resolve("nodes")))
+                .filter(HostProbe::hasNodes)
                 .toList();
+    }
+
+    private static boolean hasNodes(Path folder) {
+        try {
+            // Homes in one directory usually share a file server, so one timeout covers them all.
+            Path homes = folder.resolve("../..").normalize();
+            return TimedReads.call(
+                    homes.getNameCount() == 0 ? folder : homes, () -> Files.isDirectory(folder.resolve("nodes")));
+        } catch (IOException e) {
+            // Not visible to this process. The timeout has been logged.
+            return false;
+        }
     }
 
     /** The home folder of an account of this host or its directory service. */

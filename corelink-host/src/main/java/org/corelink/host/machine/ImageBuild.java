@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.shared.Impure;
+import org.corelink.shared.RegularFile;
 import org.corelink.shared.Sha256;
 
 /**
@@ -115,7 +116,7 @@ public record ImageBuild(String image, ImageContent content, String base, String
 
         private static void add(Path file, MessageDigest digest) throws IOException {
             byte[] buffer = new byte[BUFFER];
-            try (InputStream in = Files.newInputStream(file)) {
+            try (InputStream in = RegularFile.open(file)) {
                 for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                     digest.update(buffer, 0, read);
                 }

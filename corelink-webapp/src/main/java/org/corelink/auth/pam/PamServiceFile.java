@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import org.corelink.shared.Impure;
+import org.corelink.shared.RegularFile;
 
 /**
  * Which rules PAM follows: the host's file of that name, or CoreLink's own where the host has none for the service
@@ -31,7 +32,7 @@ record PamServiceFile(String name, Path shipped) {
      */
     static PamServiceFile in(Path folder, String name) throws IOException {
         try (InputStream own = Objects.requireNonNull(PamServiceFile.class.getResourceAsStream("corelink.pam"))) {
-            Files.write(folder.resolve(DEFAULT), own.readAllBytes());
+            Files.write(RegularFile.requireOrMissing(folder.resolve(DEFAULT)), own.readAllBytes());
         }
         return new PamServiceFile(name, folder);
     }

@@ -11,6 +11,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.corelink.exec.ProcFiles;
 import org.corelink.exec.Uptime;
 import org.corelink.shared.PrivateFile;
 
@@ -115,7 +116,7 @@ public final class RestartNotice {
     }
 
     private static String boot() throws IOException {
-        return Files.readString(BOOT, StandardCharsets.US_ASCII).strip();
+        return ProcFiles.readOrThrow(BOOT).strip();
     }
 
     private static String bootOrEmpty() {

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.corelink.exec.ProcFiles;
 import org.corelink.node.link.LinkSettings.LinkQuery;
 import org.corelink.node.link.NetworkLink.Duplex;
 import org.corelink.node.link.NetworkLink.LinkSource;
@@ -89,11 +90,7 @@ public final class KernelLinkSource implements LinkSource {
     }
 
     private String read(String name, String attribute) {
-        try {
-            return Files.readString(net.resolve(name).resolve(attribute));
-        } catch (IOException e) {
-            // The kernel refuses the reading for an interface that is down, or that has no speed: unknown.
-            return "";
-        }
+        // The kernel refuses the reading for an interface that is down, or that has no speed: unknown.
+        return ProcFiles.beginning(net.resolve(name).resolve(attribute));
     }
 }

@@ -43,7 +43,9 @@ public final class BootWatch implements AutoCloseable {
     public synchronized PreviousBoot previous() {
         PreviousBoot known = previous == null ? find() : previous;
         previous = known;
-        if (!clock.instant().isBefore(stored.plus(STEP))) {
+        Instant now = clock.instant();
+        // The clock can also be set back.
+        if (now.isBefore(stored) || !now.isBefore(stored.plus(STEP))) {
             store(RUNNING, known);
         }
         return known;

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
+import org.corelink.files.TimedReads;
 import org.corelink.gpu.host.GpuVendor;
 import org.corelink.shared.NewestMap;
 import org.corelink.shared.PrintableText;
@@ -32,6 +33,11 @@ public final class KernelLog implements AutoCloseable {
 
     /** A process can need minutes to free its memory. */
     private static final long KEPT = Duration.ofMinutes(5).toNanos();
+
+    private static final Path DEVICE = Path.of("/dev/kmsg");
+
+    /** Overwritten messages cause a single error. After this many in a row, the log is unusable. */
+    private static final int MAX_ERRORS = 100;
 
     private static final int MOST_PROCESSES = 256;
     private static final int MAX_RECORD = 8_192;
@@ -79,15 +85,17 @@ public final class KernelLog implements AutoCloseable {
     /** Follows the log of this host; empty if this process may not read it. */
     public static Optional<KernelLog> start(Consumer<String> onError) {
         try {
-            double uptime = Double.parseDouble(
-                    ProcFiles.read(ProcFiles.PROC.resolve("uptime")).split(" ", -1)[0]);
-            KernelLog kernel = new KernelLog(
-                    FileChannel.open(Path.of("/dev/kmsg"), StandardOpenOption.READ),
-                    (long) (uptime * TimeUnit.SECONDS.toMicros(1)),
-                    onError);
+            // Containers link it to their console, whose input isn't meant for this process.
+            if (Files.isSymbolicLink(DEVICE)) {
+                return Optional.empty();
+            }
+            FileChannel log = TimedReads.call(DEVICE, () -> FileChannel.open(DEVICE, StandardOpenOption.READ));
+            // Like the kernel's timestamps and unlike the uptime, this clock starts at boot and stops while the host is
+            // suspended.
+            KernelLog kernel = new KernelLog(log, TimeUnit.NANOSECONDS.toMicros(System.nanoTime()), onError);
             Thread.ofPlatform().daemon().name("corelink-kernel").start(kernel::run);
             return Optional.of(kernel);
-        } catch (IOException | NumberFormatException e) {
+        } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "the log of the kernel cannot be read", e);
             return Optional.empty();
         }
@@ -96,6 +104,7 @@ public final class KernelLog implements AutoCloseable {
     /** Each read returns one message. */
     void run() {
         ByteBuffer buffer = ByteBuffer.allocate(MAX_RECORD);
+        int errors = 0;
         while (log.isOpen()) {
             try {
                 if (log.read(buffer.clear()) < 0) {
@@ -103,9 +112,17 @@ public final class KernelLog implements AutoCloseable {
                 }
                 text(StandardCharsets.UTF_8.decode(buffer.flip()).toString(), startMicros)
                         .ifPresent(this::add);
+                errors = 0;
             } catch (ClosedChannelException e) {
                 return;
             } catch (IOException e) {
+                if (++errors == MAX_ERRORS) {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "Can''t read the kernel log, so kernel errors aren''t reported: {0}",
+                            e);
+                    return;
+                }
                 LOG.log(System.Logger.Level.DEBUG, "the kernel has overwritten messages that were not read yet", e);
             }
         }

@@ -11,8 +11,8 @@ import org.corelink.exec.ProcFiles;
 
 /** The mounted file systems of a host, as in {@code /proc/self/mounts}. */
 final class MountTable {
-    private static final Pattern NETWORK =
-            Pattern.compile("nfs4?|cifs|smb3|ceph|lustre|gpfs|beegfs|afs|fuse\\.(sshfs|glusterfs|ceph-fuse|juicefs)");
+    private static final Pattern NETWORK = Pattern.compile("nfs4?|cifs|smb3|ceph|lustre|gpfs|beegfs|afs|wekafs|panfs"
+            + "|fuse\\.(sshfs|glusterfs|ceph-fuse|juicefs|rclone|s3fs|gcsfuse|daos)");
 
     /** Read-only images, such as those of snap. */
     private static final Set<String> IMAGES = Set.of("squashfs", "iso9660", "erofs", "udf");

@@ -5,20 +5,24 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.corelink.exec.ProcFiles;
+import org.corelink.files.TimedReads;
+import org.corelink.files.UnansweredException;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.MountTable.Mount;
 
 /**
  * Local disks and network file systems. A call to a network file system can block for ever if its server is gone, so each file system has a
- * thread of its own, and at most one. This class is called by one thread, which never waits for them.
+ * thread of its own, and at most one. So can a call to a local one, if its device is gone or it is mounted below a
+ * hung mount. {@link #disks} and {@link #hanging} are each called by one thread.
  */
 final class Mounts {
     /** A server that needs longer hangs. */
@@ -35,6 +39,9 @@ final class Mounts {
     /** When the pending requests began, by mount point. */
     private final Map<String, Request> requests = new HashMap<>();
 
+    /** Local disks that didn't respond to the last {@link #disks}. */
+    private volatile List<Mount> unresponsive = List.of();
+
     /**
      * The file systems in {@code table}.
      *
@@ -46,37 +53,44 @@ final class Mounts {
         this.nanoTime = nanoTime;
     }
 
-    static Mounts ofThisHost() {
-        return new Mounts(ProcFiles.PROC.resolve("self/mounts"), Mounts::ask, System::nanoTime);
+    Mounts(Path table) {
+        this(table, Mounts::ask, System::nanoTime);
     }
 
     private record Request(Thread thread, long startNanos) {}
 
     List<Disk> disks() {
-        return MountTable.disks(mounts()).stream().flatMap(Mounts::disk).toList();
+        List<Disk> disks = new ArrayList<>();
+        List<Mount> timedOut = new ArrayList<>();
+        for (Mount mount : MountTable.disks(mounts())) {
+            try {
+                TimedReads.call(Path.of(mount.point()), () -> disk(mount)).ifPresent(disks::add);
+            } catch (UnansweredException e) {
+                timedOut.add(mount);
+            } catch (IOException e) {
+                LOG.log(System.Logger.Level.DEBUG, "the disk is gone, or belongs to another user", e);
+            }
+        }
+        unresponsive = List.copyOf(timedOut);
+        return disks;
     }
 
     private List<Mount> mounts() {
         return MountTable.parse(ProcFiles.read(table));
     }
 
-    private static Stream<Disk> disk(Mount mount) {
+    private static Optional<Disk> disk(Mount mount) throws IOException {
         Path point = Path.of(mount.point());
-        try {
-            FileStore store = Files.getFileStore(point);
-            long total = store.getTotalSpace() / BYTES_PER_MIB;
-            // In containers, single files are mounted too.
-            return total > 0 && Files.isDirectory(point)
-                    ? Stream.of(new Disk(
-                            mount.point(),
-                            total,
-                            inSteps(store.getUsableSpace() / BYTES_PER_MIB, total),
-                            Inodes.at(mount.point()).lowPercent()))
-                    : Stream.empty();
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "the disk is gone, or belongs to another user", e);
-            return Stream.empty();
-        }
+        FileStore store = Files.getFileStore(point);
+        long total = store.getTotalSpace() / BYTES_PER_MIB;
+        // In containers, single files are mounted too.
+        return total > 0 && Files.isDirectory(point)
+                ? Optional.of(new Disk(
+                        mount.point(),
+                        total,
+                        inSteps(store.getUsableSpace() / BYTES_PER_MIB, total),
+                        Inodes.at(mount.point()).lowPercent()))
+                : Optional.empty();
     }
 
     /** Rounded down, because each change is sent to all nodes. */
@@ -86,7 +100,9 @@ final class Mounts {
 
     /** Those that have not answered since an earlier call. Asks the others again. */
     List<HangingMount> hanging() {
-        List<Mount> network = mounts().stream().filter(Mount::isNetwork).toList();
+        List<Mount> network = mounts().stream()
+                .filter(mount -> mount.isNetwork() || unresponsive.contains(mount))
+                .toList();
         requests.keySet().retainAll(network.stream().map(Mount::point).toList());
         return network.stream()
                 .filter(this::isHanging)

@@ -24,6 +24,7 @@ final class Ports {
 
     private final Path classes;
     private final Map<String, Port> first = new HashMap<>();
+    private final Map<String, Long> reportedDowns = new HashMap<>();
 
     /** Reads under {@code classes}, which is {@code /sys/class} outside tests. */
     Ports(Path classes) {
@@ -31,6 +32,15 @@ final class Ports {
     }
 
     List<Port> read() {
+        return read(false);
+    }
+
+    /** Like {@link #read} if the host has been suspended since the last call. That takes all links down, which is no fault. */
+    List<Port> readAfterSleep() {
+        return read(true);
+    }
+
+    private List<Port> read(boolean hasSlept) {
         List<Port> ports = new ArrayList<>();
         for (Path device : ProcFiles.list(classes.resolve("infiniband"), "*")) {
             for (Path port : ProcFiles.list(device.resolve("ports"), "*")) {
@@ -56,16 +66,19 @@ final class Ports {
             }
         }
         return ports.stream()
-                .map(this::compared)
+                .map(port -> compared(port, hasSlept))
                 .filter(port -> port.bestMbit() > 0)
                 .sorted(Comparator.comparing(Port::name))
                 .toList();
     }
 
-    private Port compared(Port now) {
+    private Port compared(Port now, boolean hasSlept) {
         Port before = first.getOrDefault(now.name(), now);
         // The counter starts anew with its driver.
-        long downs = Math.min(before.downs(), now.downs());
+        long downs = hasSlept
+                ? now.downs() - reportedDowns.getOrDefault(now.name(), 0L)
+                : Math.min(before.downs(), now.downs());
+        reportedDowns.put(now.name(), now.downs() - downs);
         int best = Math.max(before.bestMbit(), now.mbit());
         first.put(now.name(), new Port(now.name(), 0, best, downs));
         return new Port(now.name(), now.mbit(), best, now.downs() - downs);

@@ -10,7 +10,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.corelink.files.TimedReads;
 import org.corelink.shared.Impure;
+import org.corelink.shared.RegularFile;
 
 /**
  * An entry of {@code utmp} or {@code wtmp}: a login, a boot or a shutdown.
@@ -51,9 +53,13 @@ public record LoginRecord(short type, int process, String user, Instant time) {
 
     /** The newest entries of a file, the oldest first. */
     public static List<LoginRecord> newest(Path file, int most) throws IOException {
+        return TimedReads.call(file, () -> tail(file, most));
+    }
+
+    private static List<LoginRecord> tail(Path file, int most) throws IOException {
         long length = Files.size(file);
         Form form = Form.of(length);
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = RegularFile.open(file)) {
             in.skipNBytes(Math.max(0, length / form.size - most) * form.size);
             ByteBuffer bytes = ByteBuffer.wrap(in.readNBytes(most * form.size)).order(ByteOrder.nativeOrder());
             List<LoginRecord> records = new ArrayList<>();
@@ -76,6 +82,7 @@ public record LoginRecord(short type, int process, String user, Instant time) {
                 bytes.getShort(start),
                 bytes.getInt(start + PROCESS),
                 end < 0 ? user : user.substring(0, end),
-                Instant.ofEpochSecond(seconds));
+                // A damaged entry can hold any number.
+                Instant.ofEpochSecond(Math.clamp(seconds, 0, Instant.MAX.getEpochSecond())));
     }
 }

@@ -1,7 +1,9 @@
 package org.corelink.server.gossip;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import org.corelink.gossip.Keyring;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.format.KeyringText;
 import org.corelink.server.ServerConfig;
+import org.corelink.shared.RegularFile;
 import org.corelink.shared.StartException;
 
 /** The keys of a sealed cluster, kept in a file that all its nodes have. */
@@ -40,7 +43,9 @@ public final class StoredKeyring {
             if (Files.size(file) > KeyringText.MAX_LENGTH) {
                 throw new IllegalArgumentException("longer than " + KeyringText.MAX_LENGTH + " bytes");
             }
-            return KeyringText.parse(Files.readString(file));
+            ByteBuffer content = ByteBuffer.wrap(RegularFile.read(file, KeyringText.MAX_LENGTH));
+            return KeyringText.parse(
+                    StandardCharsets.UTF_8.newDecoder().decode(content).toString());
         } catch (NoSuchFileException e) {
             throw new StartException(
                     file + ": there is no file with the cluster's keys, which gossip in mode " + mode.word()

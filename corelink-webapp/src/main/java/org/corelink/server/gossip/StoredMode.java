@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.corelink.gossip.Mode;
+import org.corelink.shared.RegularFile;
 import org.corelink.shared.StartException;
 
 /**
@@ -40,8 +41,7 @@ public final class StoredMode {
             if (Files.size(file) > MAX_BYTES) {
                 throw unclear(file);
             }
-            return Mode.named(
-                            Files.readString(file, StandardCharsets.ISO_8859_1).strip())
+            return Mode.named(new String(RegularFile.read(file, MAX_BYTES), StandardCharsets.ISO_8859_1).strip())
                     .orElseThrow(() -> unclear(file));
         } catch (NoSuchFileException e) {
             return withoutFile(keyring, e);

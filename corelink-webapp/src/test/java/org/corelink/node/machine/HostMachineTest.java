@@ -1,6 +1,7 @@
 package org.corelink.node.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.testing.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,10 +9,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.MachineReading.Port;
 import org.corelink.node.machine.MountTable.Mount;
+import org.corelink.testing.SpecialFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -153,6 +157,58 @@ class HostMachineTest {
         assertThat(restart.packages()).isEmpty();
         write("proc/stat", "cpu 1 2\nbtime " + (now - 3_600) + "\n");
         assertThat(restart.packages()).containsExactly("glibc", "kernel 5.14.0-503");
+    }
+
+    @Test
+    void suspendIsNoLinkFault() throws IOException {
+        Ports ports = new Ports(folder);
+        infiniBand("4: ACTIVE", "200 Gb/sec (4X HDR)", 3);
+        assertThat(ports.read()).extracting(Port::downs).containsExactly(0L);
+        infiniBand("4: ACTIVE", "200 Gb/sec (4X HDR)", 4);
+        assertThat(ports.read()).extracting(Port::downs).containsExactly(1L);
+        infiniBand("4: ACTIVE", "200 Gb/sec (4X HDR)", 6);
+        assertThat(ports.readAfterSleep()).extracting(Port::downs).containsExactly(1L);
+        infiniBand("4: ACTIVE", "200 Gb/sec (4X HDR)", 7);
+        assertThat(ports.read()).extracting(Port::downs).containsExactly(2L);
+    }
+
+    /** A host that is no container, with a logged-in user. */
+    private void server() throws IOException {
+        write("proc/self/mounts", "/dev/sda1 " + folder + " ext4 rw 0 0\n");
+        ethernet("eth0", "0x1003", "10000");
+        Files.move(
+                folder.resolve("net"),
+                Files.createDirectories(folder.resolve("sys/class")).resolve("net"));
+        write("usr/bin/apt-get", "");
+        write("run/reboot-required", "");
+        SpecialFiles.PIPE.create(folder.resolve("run/reboot-required.pkgs"));
+        SpecialFiles.PIPE.create(folder.resolve("run/systemd/sessions/5.ref"));
+    }
+
+    private void assertServerIsRead(HostMachine machine) {
+        eventually(() -> {
+            MachineReading reading = machine.get();
+            assertThat(reading.disks()).extracting(Disk::mount).containsExactly(folder.toString());
+            assertThat(reading.ports()).extracting(Port::name).containsExactly("eth0");
+            assertThat(reading.restart()).containsExactly(MachineReading.UNNAMED);
+            assertThat(reading.traits()).contains(HostTrait.APT);
+            assertThat(reading.previousBoot()).isNull();
+        });
+    }
+
+    @Test
+    void partThatHangsHidesNoOther() throws IOException {
+        server();
+        CompletableFuture<PreviousBoot> journal = new CompletableFuture<>();
+        assertServerIsRead(new HostMachine(folder, journal::join, Duration.ofMillis(200)));
+        journal.complete(PreviousBoot.UNOBSERVED);
+    }
+
+    @Test
+    void partThatFailsHidesNoOther() throws IOException {
+        server();
+        CompletableFuture<PreviousBoot> journal = CompletableFuture.failedFuture(new IllegalStateException("a bug"));
+        assertServerIsRead(new HostMachine(folder, journal::join, Duration.ofMinutes(1)));
     }
 
     @Test

@@ -67,6 +67,14 @@ class HostTraitTest {
     }
 
     @Test
+    void podmanContainerDoesNotSeeItsHostEither() throws IOException {
+        write("usr/bin/apt-get", "");
+        assertThat(traits("root", "corelink")).containsExactly(HostTrait.APT);
+        write("run/.containerenv", "");
+        assertThat(traits("root", "corelink")).isEmpty();
+    }
+
+    @Test
     void namesOfALaterReleaseAreLeftOut() {
         assertThat(HostTrait.ofWords("apt hologram journal")).containsExactly(HostTrait.APT, HostTrait.JOURNAL);
         assertThat(HostTrait.ofWords(HostTrait.inWords(Set.of(HostTrait.values()))))
