@@ -3,12 +3,8 @@ package org.corelink.feature.reservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.corelink.exec.RunningProcess;
 import org.corelink.gpu.Gpu;
 import org.corelink.node.reservation.Reservation;
@@ -32,11 +28,6 @@ public record Lease(
         Reservation reservation) {
     /** Environment variable by which the processes of a program are known. Its children inherit it. */
     public static final String RUN = "CORELINK_RUN";
-
-    /** Id, user id and start of the process; since 0.02.1 program, parts and seconds after the start of the host; the reservation. */
-    private static final Pattern LINE = Pattern.compile("(?<pid>[0-9]{1,10}) (?<uid>[0-9]{1,10}) (?<start>[0-9]{1,18})"
-            + "(?: run=(?<run>[0-9]{1,10}\\.[0-9]{1,18}) parts=(?<parts>[A-Za-z0-9,/-]*)"
-            + "(?: last=(?<last>[0-9]{0,12}) doubt=(?<doubt>[0-9]{0,12}))?)? (?<reservation>[0-9].+)");
 
     /** A smaller change of the clock moves no end. */
     private static final Duration SET = Duration.ofSeconds(5);
@@ -108,45 +99,5 @@ public record Lease(
     /** Whether its process has had enough time to show that it belongs to the program. */
     boolean isDoubted(Moment now) {
         return doubt != null && doubt.compareTo(now.uptime()) <= 0;
-    }
-
-    String write() {
-        return process.pid() + " " + process.uid() + " " + process.start() + " run=" + run + " parts="
-                + String.join(",", parts) + " last=" + seconds(last) + " doubt=" + seconds(doubt) + " "
-                + ReservationText.write(List.of(reservation));
-    }
-
-    private static String seconds(@Nullable Duration time) {
-        return time == null ? "" : Long.toString(time.toSeconds());
-    }
-
-    private static @Nullable Duration time(@Nullable String seconds) {
-        return seconds == null || seconds.isEmpty() ? null : Duration.ofSeconds(Long.parseLong(seconds));
-    }
-
-    static Optional<Lease> read(String line) {
-        Matcher fields = LINE.matcher(line);
-        return fields.matches()
-                ? ReservationText.read(fields.group("reservation")).reservations().stream()
-                        .map(each -> read(fields, each.asJob()))
-                        .findFirst()
-                : Optional.empty();
-    }
-
-    private static Lease read(Matcher fields, Reservation reservation) {
-        RunningProcess process = new RunningProcess(
-                Long.parseLong(fields.group("pid")),
-                Long.parseLong(fields.group("uid")),
-                Long.parseLong(fields.group("start")));
-        String parts = Objects.requireNonNullElse(fields.group("parts"), "");
-        return new Lease(
-                process,
-                Objects.requireNonNullElse(fields.group("run"), run(process)),
-                Arrays.stream(parts.split(",", -1))
-                        .filter(part -> !part.isEmpty())
-                        .toList(),
-                time(fields.group("last")),
-                time(fields.group("doubt")),
-                reservation);
     }
 }

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.corelink.exec.RunningProcess;
 import org.corelink.feature.reservation.Programs.Successor;
-import org.corelink.files.StateFile;
 import org.corelink.gpu.Availability;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
@@ -24,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The programs that have GPUs of this node, and the requests that wait for GPUs, in order. For one thread at a time. */
 final class Leases {
-    /** Name of the file in the data folder: the start of the host since 0.02.1, then a line for each {@link Lease}. */
-    static final String FILE = "leases";
-
     /** For so long, smaller requests can pass one that waits. */
     private static final Duration PASSED = Duration.ofMinutes(10);
 
@@ -36,11 +32,7 @@ final class Leases {
     /** In this time, a program that a server has started begins to use its GPU. */
     private static final Duration LOADING = Duration.ofMinutes(10);
 
-    private static final String BOOT = "boot ";
-
-    private static final int MAX_BYTES = 1 << 20;
-
-    private final StateFile file;
+    private final LeaseFile file;
     private final Programs programs;
     private final List<Lease> held;
     private final List<GpuRequest> line = new ArrayList<>();
@@ -53,20 +45,12 @@ final class Leases {
 
     Leases(Path data, Programs programs) {
         this.programs = programs;
-        file = new StateFile(data.resolve(FILE), MAX_BYTES, "GPUs of running programs are free after a restart");
-        List<String> lines = file.read().lines().toList();
-        boolean hasBoot = !lines.isEmpty() && lines.getFirst().startsWith(BOOT);
-        List<String> stored = hasBoot ? lines.subList(1, lines.size()) : lines;
-        held = new ArrayList<>(
-                stored.stream().flatMap(each -> Lease.read(each).stream()).toList());
-        file.reportDamage(stored.size() - held.size());
-        if (hasBoot && !lines.getFirst().equals(BOOT + programs.boot())) {
-            held.clear();
-        }
+        file = new LeaseFile(data, programs.boot());
+        held = new ArrayList<>(file.load());
     }
 
     private void store() {
-        file.write(held.stream().map(Lease::write).collect(Collectors.joining("", BOOT + programs.boot() + "\n", "")));
+        file.store(held);
     }
 
     /** The GPUs of all programs. */
