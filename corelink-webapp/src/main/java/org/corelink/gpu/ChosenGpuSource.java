@@ -71,6 +71,13 @@ public final class ChosenGpuSource implements GpuSource {
                 source == null ? NONE : candidates.get(choice).name(), reason, lastError));
     }
 
+    @Override
+    public void release() {
+        if (source != null) {
+            source.release();
+        }
+    }
+
     /** Takes the first that is better than the one in use and can be opened. */
     private void look() {
         untilNextLook = SAMPLES_BETWEEN_LOOKS - 1;

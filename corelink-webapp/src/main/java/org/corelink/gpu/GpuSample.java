@@ -67,9 +67,18 @@ public record GpuSample(List<Gpu> gpus, @Nullable String problem, Origin origin)
      * @param source {@code "NVML"}, {@code "nvidia-smi"}, {@code "amdgpu"} or {@code "none"}; empty if unknown
      * @param reason why that one, in words for a person
      * @param lastError the newest problem that it reported, even if it works since; null if none
+     * @param detachedGpus number of GPUs that are installed but not bound to their driver, usually because a VM has them
      */
     public record Origin(
-            String source, String reason, @Nullable String lastError) {
+            String source, String reason, @Nullable String lastError, int detachedGpus) {
         public static final Origin UNKNOWN = new Origin("", "", null);
+
+        public Origin(String source, String reason, @Nullable String lastError) {
+            this(source, reason, lastError, 0);
+        }
+
+        public Origin withDetachedGpus(int count) {
+            return new Origin(source, reason, lastError, count);
+        }
     }
 }

@@ -44,7 +44,7 @@ public final class KnownCards {
 
     /**
      * Which cards are not listed any more, in words for a person; null if all are. A card that falls off the bus may be
-     * left out of the list without a word. One that was released on purpose is forgotten.
+     * left out of the list without a word. One that was released on purpose is not missing.
      *
      * @param isReleased by the bus id
      */

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.PcieLink.PciePath;
 import org.corelink.shared.Impure;
 
@@ -30,6 +31,8 @@ public final class SysfsPcie {
 
     /** The driver's form has eight digits of domain, the kernel's at least four. */
     private static final Pattern BUS_ID = Pattern.compile("([0-9a-f]{4,8}):([0-9a-f]{2}:[0-9a-f]{2}\\.[0-7])");
+
+    private static final int BUS_ID_LENGTH = "00000000:03:00.0".length();
 
     private final Path devices;
     private final String driver;
@@ -89,16 +92,23 @@ public final class SysfsPcie {
     private PciePath readPath(String busId) {
         List<PcieLink> ends = new ArrayList<>();
         for (Path device = device(busId); isDevice(device); device = device.getParent()) {
-            ends.add(PcieLink.ofSysfs(read(device.resolve("max_link_speed")), read(device.resolve("max_link_width"))));
+            ends.add(PcieLink.ofSysfs(
+                    ProcFiles.beginning(device.resolve("max_link_speed")),
+                    ProcFiles.beginning(device.resolve("max_link_width"))));
         }
         return new PciePath(ends);
     }
 
     /** A bus id as the kernel writes it: {@code "0000:41:00.0"}; empty if it is none. */
-    static Optional<String> slot(String busId) {
+    public static Optional<String> slot(String busId) {
         return Optional.of(BUS_ID.matcher(busId.toLowerCase(Locale.ROOT)))
                 .filter(Matcher::matches)
                 .map(id -> String.format(Locale.ROOT, "%04x:%s", Long.parseLong(id.group(1), 16), id.group(2)));
+    }
+
+    /** The kernel's {@code 0000:03:00.0} in the form that all GPUs have here. */
+    public static String busId(String slot) {
+        return "0".repeat(Math.max(0, BUS_ID_LENGTH - slot.length())) + slot.toUpperCase(Locale.ROOT);
     }
 
     /** The folder of the device; the root of all folders, which is none, if there is no such device. */
@@ -115,14 +125,5 @@ public final class SysfsPcie {
     private static boolean isDevice(Path path) {
         Path name = path.getFileName();
         return name != null && BUS_ID.matcher(name.toString()).matches();
-    }
-
-    private static String read(Path attribute) {
-        try {
-            return Files.readString(attribute);
-        } catch (IOException e) {
-            // A device that is not PCI Express has no such attribute, one that is failing gives an error: unknown.
-            return "";
-        }
     }
 }

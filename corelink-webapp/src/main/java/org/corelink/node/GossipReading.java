@@ -12,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * @param missesAll whether no multicast heartbeats arrive at all, as on networks without multicast; {@code missed} is
  *     empty then
  * @param idCopied whether another host uses the identity of this node
+ * @param suspending whether this is the node's last state before its host sleeps
  */
-public record GossipReading(@Nullable List<NodeId> missed, boolean missesAll, boolean idCopied) {
+public record GossipReading(@Nullable List<NodeId> missed, boolean missesAll, boolean idCopied, boolean suspending) {
     /** Largest number of listed members. */
     public static final int MAX_MISSED = 24;
 
@@ -22,6 +23,14 @@ public record GossipReading(@Nullable List<NodeId> missed, boolean missesAll, bo
 
     public GossipReading {
         missed = missed == null ? null : List.copyOf(missed);
+    }
+
+    public GossipReading(@Nullable List<NodeId> missed, boolean missesAll, boolean idCopied) {
+        this(missed, missesAll, idCopied, false);
+    }
+
+    public GossipReading beforeSuspend() {
+        return new GossipReading(missed, missesAll, idCopied, true);
     }
 
     /**

@@ -31,6 +31,11 @@ record GpuMemory(
     }
 
     GpuMemory after(Timed<GpuSample> sample) {
+        if (GpuSample.NO_DEVICE.equals(sample.value().problem())
+                && sample.value().origin().detachedGpus() > 0) {
+            // All GPUs were given away, which is not a failed sample.
+            return new GpuMemory(sinceNanos, null, sample);
+        }
         return new GpuMemory(sinceNanos, sample.value().gpus().isEmpty() ? good : sample, sample);
     }
 

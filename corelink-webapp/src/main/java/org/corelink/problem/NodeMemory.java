@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Former values of a node, with which a console finds events such as a reboot or a new error. Immutable.
  *
- * @param gpus indexes of all GPUs that the node has had since its boot
+ * @param gpus indexes of all GPUs that the node has had since its boot. Empty while some are detached from their driver: the others get
+ *     new indexes then, and only the node itself can tell a missing GPU from one that a VM has
+ * @param detached number of such GPUs
  * @param boot id of its boot; null if unknown
  * @param stopped whether it was stopped normally, so that a reboot is no surprise
  * @param readable since when its readings are current; null if they are not
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeMemory(
         Set<Integer> gpus,
+        int detached,
         @Nullable String boot,
         boolean stopped,
         @Nullable Instant readable,
@@ -37,7 +40,7 @@ record NodeMemory(
         List<Problem> occurrences,
         List<Problem> compared) {
     /** The node was not observed yet. */
-    static final NodeMemory NONE = new NodeMemory(Set.of(), null, false, null, Map.of(), List.of(), List.of());
+    static final NodeMemory NONE = new NodeMemory(Set.of(), 0, null, false, null, Map.of(), List.of(), List.of());
 
     /** After this time a node that runs again counts as started. */
     private static final Duration STARTED = Duration.ofMinutes(1);
@@ -56,6 +59,7 @@ record NodeMemory(
     static NodeMemory continuing(List<Problem> before) {
         return new NodeMemory(
                 Set.of(),
+                0,
                 null,
                 false,
                 null,
@@ -66,7 +70,7 @@ record NodeMemory(
 
     /** The same with other results of the comparison. */
     NodeMemory with(List<Problem> others) {
-        return new NodeMemory(gpus, boot, stopped, readable, errors, occurrences, others);
+        return new NodeMemory(gpus, detached, boot, stopped, readable, errors, occurrences, others);
     }
 
     /** The same without the errors that are part of these problems, so that they are over together. */
@@ -76,7 +80,7 @@ record NodeMemory(
                 .toList();
         return rest.size() == occurrences.size()
                 ? this
-                : new NodeMemory(gpus, boot, stopped, readable, errors, rest, compared);
+                : new NodeMemory(gpus, detached, boot, stopped, readable, errors, rest, compared);
     }
 
     /** The problems of this kind that it knows. */
@@ -112,8 +116,11 @@ record NodeMemory(
         if (isRebooted || (boot == null && nextBoot != null && hasJustBooted(state))) {
             reboot(node, now).ifPresent(news::add);
         }
+        int nextDetached = isReadable ? state.host().gpuSource().detachedGpus() : detached;
+        Set<Integer> seen = isReadable ? withAll(isRebooted ? Set.of() : gpus, state.gpus()) : gpus;
         return new NodeMemory(
-                isReadable ? withAll(isRebooted ? Set.of() : gpus, state.gpus()) : gpus,
+                nextDetached > 0 ? Set.of() : seen,
+                nextDetached,
                 nextBoot == null ? boot : nextBoot,
                 node.hasLeft() || (stopped && !isRebooted && !isStarted),
                 isReadable ? Objects.requireNonNullElse(readable, now) : null,
@@ -160,6 +167,10 @@ record NodeMemory(
     }
 
     private Map<Integer, GpuErrors> errorsAfter(Observation node, Instant now, List<Problem> news) {
+        if (node.state().host().gpuSource().detachedGpus() != detached) {
+            // The indexes now belong to other GPUs, whose old errors would look new.
+            return Map.of();
+        }
         if (node.state().host().isPartial()) {
             // An old error whose number arrives later would look new.
             return errors;

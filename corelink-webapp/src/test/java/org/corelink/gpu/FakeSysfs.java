@@ -29,6 +29,14 @@ public final class FakeSysfs {
         return this;
     }
 
+    /** Takes a device away from its driver. */
+    public FakeSysfs unbind(String name) throws IOException {
+        Path link = links.resolve(name).resolve("driver");
+        Files.delete(Files.readSymbolicLink(link).resolve(name));
+        Files.delete(link);
+        return this;
+    }
+
     /** Sets the vendor and the class of a device, which exists already. */
     public FakeSysfs device(String name, String vendor, String deviceClass) throws IOException {
         Files.writeString(links.resolve(name).resolve("vendor"), vendor + "\n");

@@ -10,7 +10,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.corelink.gpu.GpuInventory.MigPartition;
-import org.corelink.gpu.GpuProcess.Type;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +22,7 @@ class StuckLoadTest {
     private long nanos;
     private final StuckLoad source = new StuckLoad(driver, () -> nanos);
 
-    private static Gpu fullLoad(Type... types) {
+    private static Gpu fullLoad(GpuProcess.Type... types) {
         Gpu gpu = FixedGpus.card(0).with(GpuMetric.UTILIZATION, 100).with(GpuMetric.MEMORY_UTILIZATION, 1);
         List<GpuProcess> processes = Arrays.stream(types)
                 .map(type -> new GpuProcess(7, type, 300, GpuProcess.Owner.UNKNOWN))
@@ -42,7 +41,7 @@ class StuckLoadTest {
         assertThat(minutesAfter(0, fullLoad())).isNull();
         assertThat(minutesAfter(59, fullLoad())).isNull();
         assertThat(minutesAfter(1, fullLoad())).isEqualTo(1);
-        assertThat(minutesAfter(120, fullLoad(Type.GRAPHICS)))
+        assertThat(minutesAfter(120, fullLoad(GpuProcess.Type.GRAPHICS)))
                 .as("with a desktop")
                 .isEqualTo(3);
         assertThat(minutesAfter(1, fullLoad().with(GpuMetric.UTILIZATION, 80))).isNull();
@@ -62,9 +61,9 @@ class StuckLoadTest {
                 null,
                 null);
         return Stream.of(
-                fullLoad(Type.COMPUTE),
-                fullLoad(Type.GRAPHICS, Type.COMPUTE_AND_GRAPHICS),
-                fullLoad(Type.GRAPHICS).with(GpuMetric.POWER, 300),
+                fullLoad(GpuProcess.Type.COMPUTE),
+                fullLoad(GpuProcess.Type.GRAPHICS, GpuProcess.Type.COMPUTE_AND_GRAPHICS),
+                fullLoad(GpuProcess.Type.GRAPHICS).with(GpuMetric.POWER, 300),
                 fullLoad().with(GpuMetric.MEMORY_UTILIZATION, 30),
                 fullLoad().with(GpuMetric.MEMORY_USED, 12_000),
                 fullLoad().withoutProcesses(),

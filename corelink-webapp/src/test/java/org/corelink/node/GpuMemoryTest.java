@@ -45,6 +45,16 @@ class GpuMemoryTest {
     }
 
     @Test
+    void gpusThatVirtualMachinesHaveAreNotKept() {
+        GpuSample none = GpuSample.none(GpuSample.NO_DEVICE);
+        GpuSample passedThrough = none.from(GpuSample.Origin.UNKNOWN.withDetachedGpus(2));
+        assertThat(good(5).after(new Timed<>(passedThrough, seconds(6))).at(seconds(6)))
+                .isEqualTo(passedThrough);
+        assertThat(good(5).after(new Timed<>(none, seconds(20))).at(seconds(20)).gpus())
+                .hasSize(2);
+    }
+
+    @Test
     void anOldReadingIsNeverShownAsLive() {
         GpuMemory memory = good(5).after(new Timed<>(TIMED_OUT, seconds(6))).after(new Timed<>(TIMED_OUT, seconds(12)));
         GpuSample shown = memory.at(seconds(16));

@@ -1,18 +1,14 @@
 package org.corelink.gpu.amd;
 
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuInventory;
 import org.corelink.gpu.GpuInventory.PowerLimits;
-import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.PcieLink;
 import org.corelink.gpu.PcieLink.PcieLinks;
-import org.corelink.gpu.ThrottleReason;
+import org.corelink.gpu.RuntimePower;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * a card less often that may fall asleep. One thread.
  */
 final class AmdCard {
-    /** Longer than the 5 s after which a card falls asleep; a reading passes for live as long. */
-    private static final Duration REST = Duration.ofSeconds(10);
-
     private final String busId;
     private final AmdReadings readings;
     private final Attributes port;
@@ -53,9 +46,9 @@ final class AmdCard {
      * @param processes on it; null if unknown
      */
     Gpu sample(@Nullable List<GpuProcess> processes, long nowNanos) {
-        if (!readings.isAwake()) {
-            newest = asleep();
-        } else if (!mayFallAsleep(processes) || nowNanos - readNanos >= REST.toNanos()) {
+        if (readings.power().isAsleep()) {
+            newest = RuntimePower.asleep(readings.memory(), null);
+        } else if (!isIdle(processes) || !readings.power().mayBeFallingAsleep(nowNanos - readNanos)) {
             readNanos = nowNanos;
             newest = readings.now();
             inventory = refreshed();
@@ -71,18 +64,12 @@ final class AmdCard {
                 new PcieLinks(now, links.card(), links.slot(), links.bottleneck()));
     }
 
-    /** Whether its power management is on, and nothing has used it since the last reading. */
-    private boolean mayFallAsleep(@Nullable List<GpuProcess> processes) {
+    /** Whether nothing has used or woken it since the last reading. */
+    private boolean isIdle(@Nullable List<GpuProcess> processes) {
         return Integer.valueOf(0).equals(newest.utilizationPercent())
                 && processes != null
                 && processes.isEmpty()
                 && newest.values().entrySet().containsAll(readings.memory().entrySet())
-                && readings.device().text("power/control").equals("auto");
-    }
-
-    private GpuReading asleep() {
-        Map<GpuMetric, Integer> values = readings.memory();
-        values.put(GpuMetric.UTILIZATION, 0);
-        return new GpuReading(values, Set.of(ThrottleReason.IDLE), null);
+                && !newest.isAsleep();
     }
 }

@@ -1,7 +1,6 @@
 package org.corelink.gpu.amd;
 
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.regex.Pattern;
 import org.corelink.gpu.GpuInventory;
 import org.corelink.gpu.GpuInventory.GpuIdentity;
@@ -11,6 +10,7 @@ import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuSurroundings;
 import org.corelink.gpu.PcieLink;
 import org.corelink.gpu.PcieLink.PcieLinks;
+import org.corelink.gpu.SysfsPcie;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 record AmdInventory(GpuSurroundings surroundings, AmdNames names, Path sys, Path proc) {
     static final String VENDOR = "0x1002";
 
-    private static final int BUS_ID = "00000000:03:00.0".length();
     private static final Pattern UNIQUE_ID = Pattern.compile("[0-9a-f]{16}");
 
     GpuInventory of(int index, String busId, AmdReadings readings) {
@@ -61,7 +60,7 @@ record AmdInventory(GpuSurroundings surroundings, AmdNames names, Path sys, Path
     }
 
     private PcieLinks links(Attributes device) {
-        String busId = busId(String.valueOf(port(device).folder().getFileName()));
+        String busId = SysfsPcie.busId(String.valueOf(port(device).folder().getFileName()));
         return PcieLinks.of(surroundings.pcie().apply(busId), PcieLink.UNKNOWN, PcieLink.UNKNOWN, PcieLink.UNKNOWN);
     }
 
@@ -74,10 +73,5 @@ record AmdInventory(GpuSurroundings surroundings, AmdNames names, Path sys, Path
             port = new Attributes(bridge);
         }
         return port;
-    }
-
-    /** The kernel's {@code 0000:03:00.0} in the form that all GPUs have here. */
-    static String busId(String slot) {
-        return "0".repeat(Math.max(0, BUS_ID - slot.length())) + slot.toUpperCase(Locale.ROOT);
     }
 }

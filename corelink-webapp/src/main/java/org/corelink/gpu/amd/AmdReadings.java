@@ -1,6 +1,7 @@
 package org.corelink.gpu.amd;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
@@ -10,6 +11,8 @@ import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.GpuInventory.PowerLimits;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuReading;
+import org.corelink.gpu.RuntimePower;
+import org.corelink.gpu.SysfsPcie;
 import org.corelink.gpu.ThrottleReason;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,8 @@ record AmdReadings(Attributes device, Attributes sensors, String temperature, bo
     private static final double MIB = 1 << 20;
     private static final int METRICS_BYTES = 4_096;
     private static final Pattern ERRORS = Pattern.compile("(ue|ce):\\s*([0-9]{1,9})\\b");
-    private static final Set<String> AWAKE = Set.of("active", "unsupported", "");
+    /** Longer than the 5 s after which an idle card falls asleep. */
+    private static final Duration IDLE_TIME = Duration.ofSeconds(10);
 
     /** A card that answers has one of these. */
     private static final Set<GpuMetric> LIVE =
@@ -40,12 +44,12 @@ record AmdReadings(Attributes device, Attributes sensors, String temperature, bo
         // Some Instinct cards have no sensor at the edge. Reading a sensor would wake the card, so the name of the file
         // is enough.
         boolean hasEdge = !ProcFiles.list(sensors.folder(), "temp1_input").isEmpty();
-        boolean isIntegrated = isAwake(device) && firmware(device).isIntegrated();
+        boolean isIntegrated = !power(device).isAsleep() && firmware(device).isIntegrated();
         return new AmdReadings(device, sensors, hasEdge ? "temp1" : "temp2", isIntegrated);
     }
 
     String busId() {
-        return AmdInventory.busId(device.field("PCI_SLOT_NAME"));
+        return SysfsPcie.busId(device.field("PCI_SLOT_NAME"));
     }
 
     /** Servers have chips for their console that neither have a sensor nor compute. */
@@ -53,13 +57,12 @@ record AmdReadings(Attributes device, Attributes sensors, String temperature, bo
         return !sensors.text("name").isEmpty() || !memory().isEmpty();
     }
 
-    /** Whether it can be read without waking it. */
-    boolean isAwake() {
-        return isAwake(device);
+    RuntimePower power() {
+        return power(device);
     }
 
-    private static boolean isAwake(Attributes device) {
-        return AWAKE.contains(device.text("power/runtime_status"));
+    private static RuntimePower power(Attributes device) {
+        return new RuntimePower(device.folder(), IDLE_TIME);
     }
 
     private static FirmwareMetrics firmware(Attributes device) {

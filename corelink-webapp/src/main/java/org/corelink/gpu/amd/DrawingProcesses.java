@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.exec.ProcFiles;
+import org.corelink.gpu.SysfsPcie;
 import org.corelink.gpu.amd.ComputeProcesses.Use;
 
 /**
@@ -42,7 +43,7 @@ record DrawingProcesses(Path proc) {
             Matcher memory = MEMORY.matcher(text);
             return device.find() && client.find() && memory.find()
                     ? Optional.of(new Client(
-                            AmdInventory.busId(device.group(1)),
+                            SysfsPcie.busId(device.group(1)),
                             client.group(1),
                             KIB * Long.parseLong(memory.group(1)),
                             WORK.matcher(text).find()))

@@ -28,6 +28,7 @@ import org.corelink.gpu.nvml.DriverUpdate;
 import org.corelink.gpu.nvml.JetsonReadings;
 import org.corelink.gpu.nvml.NvidiaCommands;
 import org.corelink.gpu.nvml.NvmlGpuSource;
+import org.corelink.gpu.nvml.SleepingGpus;
 import org.corelink.gpu.nvml.UnlistedProcesses;
 import org.corelink.gpu.smi.NvidiaSmiGpuSource;
 import org.corelink.shared.Impure;
@@ -39,6 +40,7 @@ public enum GpuVendor {
     // advice (154).
     NVIDIA(
             "0x10de",
+            "nvidia",
             "NVIDIA ",
             "CUDA_VISIBLE_DEVICES",
             GpuVendor::cudaNames,
@@ -49,6 +51,7 @@ public enum GpuVendor {
     // Ray does not start if ROCR_VISIBLE_DEVICES is set.
     AMD(
             "0x1002",
+            "amdgpu",
             "AMD ",
             "HIP_VISIBLE_DEVICES",
             GpuVendor::hipNumbers,
@@ -68,6 +71,7 @@ public enum GpuVendor {
     private static final String NO_GPU = "-1";
 
     private final String number;
+    private final String driver;
     private final String prefix;
 
     private final String variable;
@@ -87,6 +91,7 @@ public enum GpuVendor {
      * A vendor.
      *
      * @param number of the PCI-SIG, as the kernel writes it
+     * @param driver name of its kernel driver
      * @param prefix with which the names of its models begin; CoreLink leaves out that of NVIDIA
      * @param variable of the environment, by which a program uses only some GPUs
      * @param names of GPUs in this variable
@@ -96,6 +101,7 @@ public enum GpuVendor {
      */
     GpuVendor(
             String number,
+            String driver,
             String prefix,
             String variable,
             Names names,
@@ -103,6 +109,7 @@ public enum GpuVendor {
             Map<String, String> commands,
             Supplier<GpuSource> source) {
         this.number = number;
+        this.driver = driver;
         this.prefix = prefix;
         this.variable = variable;
         this.names = names;
@@ -112,17 +119,18 @@ public enum GpuVendor {
     }
 
     private static GpuSource nvidia() {
-        GpuSurroundings surroundings = GpuSurroundings.ofThisHost("nvidia");
+        GpuSurroundings surroundings = GpuSurroundings.ofThisHost(NVIDIA.driver);
         GpuSource driver = new ChosenGpuSource(
                 List.of(NvmlGpuSource.ofThisHost(surroundings), NvidiaSmiGpuSource.ofThisHost(surroundings)));
-        GpuSource complete = new JetsonReadings(driver, Path.of("/sys"));
+        GpuSource complete =
+                new JetsonReadings(new SleepingGpus(driver, Path.of("/"), System::nanoTime), Path.of("/sys"));
         return new DriverUpdate(new UnlistedProcesses(complete, Path.of("/"), surroundings.owners()));
     }
 
     /** The GPUs of this host. */
     public static GpuSource ofThisHost() {
         return StuckLoad.ofThisHost(new HostGpus(Arrays.stream(values())
-                .map(vendor -> new VendorGpus(vendor.source.get(), () -> vendor.count(SysfsPcie.PCI_DEVICES)))
+                .map(vendor -> vendor.gpus(vendor.source.get(), SysfsPcie.PCI_DEVICES))
                 .toList()));
     }
 
@@ -139,11 +147,16 @@ public enum GpuVendor {
 
     /** The number of its GPUs on the PCI bus, with any driver, as for virtual machines; empty if there is no such bus. */
     OptionalInt count(Path devices) {
-        return Files.isDirectory(devices)
-                ? OptionalInt.of((int) ProcFiles.list(devices, "*").stream()
-                        .filter(this::isGpu)
-                        .count())
-                : OptionalInt.empty();
+        return Files.isDirectory(devices) ? OptionalInt.of(scan(devices).size()) : OptionalInt.empty();
+    }
+
+    /** Its GPUs, given their source and the directory of PCI devices. */
+    VendorGpus gpus(GpuSource from, Path devices) {
+        return new VendorGpus(from, () -> count(devices), new PciGpus(() -> scan(devices), driver));
+    }
+
+    private List<Path> scan(Path devices) {
+        return ProcFiles.list(devices, "*").stream().filter(this::isGpu).toList();
     }
 
     private boolean isGpu(Path device) {

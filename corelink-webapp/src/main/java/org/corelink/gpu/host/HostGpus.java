@@ -36,8 +36,12 @@ final class HostGpus implements GpuSource {
                     ? vendor.count() > 0
                     : !cards(sample).isEmpty();
         }
-        return joined(
-                hasCards ? samples.stream().map(HostGpus::withoutIntegrated).toList() : samples);
+        int detached = vendors.stream().mapToInt(VendorGpus::detached).sum();
+        GpuSample all = joined(
+                hasCards || detached > 0
+                        ? samples.stream().map(HostGpus::withoutIntegrated).toList()
+                        : samples);
+        return all.from(all.origin().withDetachedGpus(detached));
     }
 
     private static List<Gpu> cards(GpuSample sample) {

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.GpuSource;
+import org.corelink.gpu.host.PciGpus.Bindings;
 
 /**
  * The GPUs of one vendor. If none was ever listed and the PCI bus has none, "no device" is the reason, not a missing driver. The bus is
@@ -15,9 +16,14 @@ final class VendorGpus {
     /** Samples between two looks at the bus. */
     static final int SAMPLES_BETWEEN_LOOKS = 30;
 
+    private static final GpuSample.Origin PASSED_THROUGH =
+            new GpuSample.Origin("none", "the GPUs are passed through to virtual machines", null);
+
     private final GpuSource source;
     private final Supplier<OptionalInt> onBus;
 
+    private final Supplier<Bindings> bindings;
+    private int detached;
     private int untilNextLook;
     private boolean isWithoutDevice;
 
@@ -30,8 +36,10 @@ final class VendorGpus {
      * Samples {@code source}.
      *
      * @param onBus number of its GPUs on the PCI bus, with any driver; empty if unknown. May block like a sample
+     * @param bindings the drivers of these GPUs
      */
-    VendorGpus(GpuSource source, Supplier<OptionalInt> onBus) {
+    VendorGpus(GpuSource source, Supplier<OptionalInt> onBus, Supplier<Bindings> bindings) {
+        this.bindings = bindings;
         this.source = source;
         this.onBus = onBus;
     }
@@ -45,6 +53,12 @@ final class VendorGpus {
         }
         if (!hasListedAny) {
             look();
+        }
+        // Read after the sample, so that a GPU that the driver has just given up is already counted.
+        Bindings now = bindings.get();
+        detached = now.detached();
+        if (sample.gpus().isEmpty() && now.passedThrough() > 0 && now.passedThrough() >= Math.max(count, now.total())) {
+            return GpuSample.none(GpuSample.NO_DEVICE).from(PASSED_THROUGH);
         }
         if (!hasListedAny && isWithoutDevice) {
             // A card that was there and is gone is missed, wherever it went.
@@ -72,5 +86,10 @@ final class VendorGpus {
     /** How many numbers its GPUs take. */
     int count() {
         return count;
+    }
+
+    /** How many of its GPUs were not bound to its driver in the last sample. */
+    int detached() {
+        return detached;
     }
 }

@@ -128,6 +128,12 @@ public final class NvmlGpuSource implements GpuSource {
         return inTrouble ? sample : sample.orProblem(cards.missing(sample.gpus(), surroundings.isReleased()));
     }
 
+    @Override
+    public void release() {
+        close();
+        age = -1;
+    }
+
     /** The result of opening NVML, where that has to be done, and of counting. */
     private int countDevices() {
         if (!isOpen && age > 0) {

@@ -60,6 +60,21 @@ final class NodeFields {
             ValueForm.text(StateBounds.MAX_PROBLEM_LENGTH),
             published -> published.state().gpuProblem());
 
+    /** GPUs that are installed but not bound to their driver. Always sent, because it explains a shorter list of GPUs. */
+    static final NodeField<Integer> DETACHED_GPUS = new NodeField<>(
+            "detached", 143, Home.READING, ValueForm.integer(1, StateBounds.MAX_GPU_INDEX), published -> {
+                int count = published.state().host().gpuSource().detachedGpus();
+                return count == 0 ? null : (Integer) Math.min(count, StateBounds.MAX_GPU_INDEX);
+            });
+
+    /** Only in the last heartbeat before the host sleeps, so it can't wait for a supplement. */
+    static final NodeField<Boolean> SUSPENDING = new NodeField<>(
+            "suspend",
+            144,
+            Home.READING,
+            ValueForm.bool(),
+            published -> published.state().host().gossip().suspending() ? true : null);
+
     // ---- in the open format by the names of CoreLink 0.01.x ----
 
     static final NodeField<Double> KBPS = new NodeField<>(

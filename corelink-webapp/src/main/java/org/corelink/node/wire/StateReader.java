@@ -257,7 +257,8 @@ final class StateReader {
                     new GossipReading(
                             NodeFields.MISSED.in(reading),
                             or(NodeFields.MISSES_ALL.in(reading), false),
-                            or(NodeFields.ID_COPIED.in(reading), false)),
+                            or(NodeFields.ID_COPIED.in(reading), false),
+                            or(reading.own(NodeFields.SUSPENDING), false)),
                     inventory == reading
                             ? reading.unknownFields()
                             : inventory.unknownFields() + reading.unknownFields(),
@@ -285,7 +286,11 @@ final class StateReader {
 
         private GpuSample.Origin origin() {
             GpuSample.Origin source = or(NodeFields.GPU_SOURCE.in(inventory), GpuSample.Origin.UNKNOWN);
-            return new GpuSample.Origin(source.source(), source.reason(), NodeFields.GPU_ERROR.in(reading));
+            return new GpuSample.Origin(
+                    source.source(),
+                    source.reason(),
+                    NodeFields.GPU_ERROR.in(reading),
+                    or(reading.own(NodeFields.DETACHED_GPUS), 0));
         }
 
         /** The state may have been repeated by many heartbeats. Both times are of one clock, the sender's. */

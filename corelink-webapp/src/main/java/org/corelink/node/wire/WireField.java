@@ -414,6 +414,8 @@ sealed interface WireField<T> {
                                     NodeFields.SIMULATED,
                                     NodeFields.GPU_PROBLEM,
                                     MetricFields.of(NodeMetric.UPTIME),
+                                    NodeFields.DETACHED_GPUS,
+                                    NodeFields.SUSPENDING,
                                     NodeFields.FREE,
                                     ReservationFields.RESERVATIONS))
                     .toList();

@@ -202,8 +202,23 @@ class AmdGpuSourceTest {
         Gpu gpu = first();
         assertThat(gpu.condition()).isEqualTo(GpuCondition.WORKING);
         assertThat(gpu.reading().values())
-                .isEqualTo(Map.of(GpuMetric.UTILIZATION, 0, GpuMetric.MEMORY_USED, 12, GpuMetric.MEMORY_TOTAL, 24_560));
+                .isEqualTo(Map.of(
+                        GpuMetric.ASLEEP,
+                        1,
+                        GpuMetric.UTILIZATION,
+                        0,
+                        GpuMetric.MEMORY_USED,
+                        12,
+                        GpuMetric.MEMORY_TOTAL,
+                        24_560));
         assertThat(FreeGpu.isFree(gpu)).isTrue();
+    }
+
+    @Test
+    void cardThatFailedToWakeIsNotAsleep() throws IOException {
+        host.set(FIRST, "power/runtime_status", "error").remove(FIRST, "gpu_busy_percent", "hwmon");
+        assertThat(first().condition().isWorking()).isFalse();
+        assertThat(first().reading().utilizationPercent()).isNull();
     }
 
     @Test

@@ -29,11 +29,14 @@ class HostGpusTest {
     private int looks;
 
     private final HostGpus host = new HostGpus(List.of(
-            new VendorGpus(nvidia, () -> {
-                looks++;
-                return nvidiaOnBus;
-            }),
-            new VendorGpus(amd, () -> OptionalInt.of(1))));
+            new VendorGpus(
+                    nvidia,
+                    () -> {
+                        looks++;
+                        return nvidiaOnBus;
+                    },
+                    () -> new PciGpus.Bindings(0, 0, 0)),
+            new VendorGpus(amd, () -> OptionalInt.of(1), () -> new PciGpus.Bindings(0, 0, 0))));
 
     private static Gpu radeon(int index) {
         return new Gpu(
