@@ -1,9 +1,12 @@
 package org.corelink.api;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
+import org.corelink.history.readings.StoredReadings;
 import org.corelink.history.readings.StoredReadings.StoredFile;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
@@ -15,14 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param status of HTTP
  * @param headers by name
  * @param body perhaps empty; not copied, and not to be changed
- * @param file follows the body; null for none
+ * @param rest follows the body; null for none
  */
 @SuppressWarnings("ArrayRecordComponent") // It is written once, and never compared.
 public record ApiResponse(
         int status,
         SequencedMap<String, String> headers,
         byte[] body,
-        @Nullable StoredFile file) {
+        @Nullable Streamed rest) {
     public static final String JSON = "application/json";
 
     private static final String NO_STORE = "no-store";
@@ -32,6 +35,15 @@ public record ApiResponse(
 
     private static final byte[] EMPTY = new byte[0];
 
+    /** A body that is too large to keep in memory. If it throws, the connection is aborted, so that the client sees the failure. */
+    @FunctionalInterface
+    public interface Streamed {
+        /** The memory that a streamed body may hold while the client reads. */
+        int MAX_PART_BYTES = 768 << 10;
+
+        void writeTo(OutputStream out) throws IOException;
+    }
+
     ApiResponse(int status, SequencedMap<String, String> headers, byte[] body) {
         this(status, headers, body, null);
     }
@@ -39,7 +51,7 @@ public record ApiResponse(
     static ApiResponse of(String contentType, StoredFile file) {
         ApiResponse head =
                 of(200, contentType, EMPTY).asFile(file.name()).with("Content-Length", Long.toString(file.bytes()));
-        return new ApiResponse(head.status, head.headers, EMPTY, file);
+        return new ApiResponse(head.status, head.headers, EMPTY, out -> StoredReadings.copy(file, out));
     }
 
     static ApiResponse of(int status, String contentType, byte[] body) {
@@ -51,6 +63,12 @@ public record ApiResponse(
 
     public static ApiResponse csv(byte[] lines) {
         return of(200, "text/csv;charset=UTF-8;header=present", lines);
+    }
+
+    /** A CSV response that is produced while it is sent. */
+    public static ApiResponse csv(Streamed lines) {
+        ApiResponse head = csv(EMPTY);
+        return new ApiResponse(head.status, head.headers, EMPTY, lines);
     }
 
     /** The same as a download with that name. */
@@ -77,7 +95,7 @@ public record ApiResponse(
     public ApiResponse with(String header, String value) {
         SequencedMap<String, String> more = new LinkedHashMap<>(headers);
         more.put(header, value);
-        return new ApiResponse(status, more, body, file);
+        return new ApiResponse(status, more, body, rest);
     }
 
     /** The header, or an empty text. */

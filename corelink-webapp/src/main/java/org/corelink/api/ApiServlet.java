@@ -3,19 +3,18 @@ package org.corelink.api;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.corelink.api.AccessFilter.Grant;
 import org.corelink.api.ApiResponse.Problem;
+import org.corelink.api.ApiResponse.Streamed;
+import org.corelink.files.LimitException;
+import org.corelink.files.MemoryBudget;
 import org.corelink.files.UnansweredException;
-import org.corelink.history.readings.StoredReadings.StoredFile;
 import org.corelink.shared.Impure;
 
 /** Answers calls of programs. Who may call is decided before. */
@@ -24,7 +23,10 @@ public final class ApiServlet extends HttpServlet {
     private static final long serialVersionUID = 1L;
     private static final System.Logger LOG = System.getLogger(ApiServlet.class.getName());
 
+    private static final int MAX_RESPONSE_MIB = 48;
+
     private final transient Api api;
+    private final transient MemoryBudget responses = new MemoryBudget(MAX_RESPONSE_MIB);
 
     public ApiServlet(Api api) {
         this.api = api;
@@ -32,25 +34,45 @@ public final class ApiServlet extends HttpServlet {
 
     @Override
     protected void service(HttpServletRequest request, HttpServletResponse response) throws IOException {
-        HttpTransfer.write(answer(request), response);
+        try {
+            ApiResponse answer = api.answer(HttpTransfer.call(request));
+            Streamed rest = request.getMethod().equals("HEAD") ? null : answer.rest();
+            try (var _ = responses.take(answer.body().length + (rest == null ? 0 : Streamed.MAX_PART_BYTES))) {
+                HttpTransfer.write(answer, response);
+                if (answer.rest() != null) {
+                    // Without this, the container would give a HEAD response the length 0.
+                    response.flushBuffer();
+                }
+                if (rest != null) {
+                    rest.writeTo(response.getOutputStream());
+                }
+            }
+        } catch (RuntimeException e) {
+            if (response.isCommitted()) {
+                // The container logs it and aborts the response.
+                throw e;
+            }
+            HttpTransfer.write(problem(e), response);
+        }
     }
 
-    private ApiResponse answer(HttpServletRequest request) {
-        try {
-            return api.answer(HttpTransfer.call(request));
-        } catch (RuntimeException e) {
-            if (UnansweredException.in(e).isPresent()) {
-                return Problem.NOT_READY.answer("The data folder does not answer. Check its disk, or the file server.");
-            }
-            LOG.log(System.Logger.Level.ERROR, "an answer of the API failed", e);
-            return Problem.INTERNAL_ERROR.answer("Internal error. CoreLink's log contains the cause.");
+    private static ApiResponse problem(RuntimeException failure) {
+        Optional<LimitException> limit = LimitException.in(failure);
+        if (limit.isPresent()) {
+            String detail = limit.get().getMessage() + ".";
+            return limit.get().isTemporary()
+                    ? Problem.NOT_READY.answer(detail).with("Retry-After", "5")
+                    : Problem.NOT_POSSIBLE.answer(detail);
         }
+        if (UnansweredException.in(failure).isPresent()) {
+            return Problem.NOT_READY.answer("The data folder does not answer. Check its disk, or the file server.");
+        }
+        LOG.log(System.Logger.Level.ERROR, "an answer of the API failed", failure);
+        return Problem.INTERNAL_ERROR.answer("Internal error. CoreLink's log contains the cause.");
     }
 
     /** Carries calls and answers between the container and {@link Api}. */
     public static final class HttpTransfer {
-        private static final int COPIED_BYTES = 64 * 1024;
-
         private HttpTransfer() {}
 
         public static ApiRequest call(HttpServletRequest request) {
@@ -69,32 +91,13 @@ public final class ApiServlet extends HttpServlet {
                     request.getRemoteAddr());
         }
 
-        /** Writes the answer; to a HEAD the container sends no body. */
+        /** Writes the answer without its streamed part; to a HEAD the container sends no body. */
         public static void write(ApiResponse answer, HttpServletResponse response) throws IOException {
             start(answer, response);
             // No length where there may be no body.
             if (answer.body().length > 0) {
                 response.setContentLength(answer.body().length);
                 response.getOutputStream().write(answer.body());
-            }
-            StoredFile file = answer.file();
-            if (file != null) {
-                copy(file, response.getOutputStream());
-            }
-        }
-
-        private static void copy(StoredFile file, OutputStream out) throws IOException {
-            try (InputStream in = Files.newInputStream(file.path())) {
-                long rest = file.bytes();
-                byte[] part = new byte[COPIED_BYTES];
-                while (rest > 0) {
-                    int count = in.readNBytes(part, 0, (int) Math.min(rest, part.length));
-                    if (count == 0) {
-                        throw new EOFException(file.path() + " has become shorter");
-                    }
-                    out.write(part, 0, count);
-                    rest -= count;
-                }
             }
         }
 

@@ -21,8 +21,13 @@ public final class CsvField {
 
     /** A number or a heading, in quotes if it needs them. */
     public static String quoted(String field) {
-        boolean plain = field.chars().noneMatch(letter -> letter == ',' || letter == '"' || letter < ' ');
-        return plain ? field : '"' + field.replace("\"", "\"\"") + '"';
+        for (int i = 0; i < field.length(); i++) {
+            char letter = field.charAt(i);
+            if (letter == ',' || letter == '"' || letter < ' ') {
+                return '"' + field.replace("\"", "\"\"") + '"';
+            }
+        }
+        return field;
     }
 
     /** The texts of a line whose fields {@link #of} has written. */

@@ -92,8 +92,8 @@ record MonthText(Report report, MonthUsage month, MonthUsage before) {
 
     /** The part with people; empty if none are known. */
     private Optional<String> people() {
-        Map<String, UsageLine> now = month.people(report.label());
-        Map<String, UsageLine> then = before.people(report.label());
+        Map<String, UsageLine> now = month.people();
+        Map<String, UsageLine> then = before.people();
         return limited(
                         now,
                         then,

@@ -8,44 +8,37 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.corelink.feature.usage.Cost;
-import org.corelink.feature.usage.PeriodHours;
 import org.corelink.feature.usage.UsagePeriod;
 import org.corelink.feature.usage.UsageReport;
 import org.corelink.feature.usage.UsageReport.UsageLine;
 import org.corelink.feature.usage.UsageReports;
-import org.corelink.feature.usage.UserHours;
-import org.corelink.node.label.Label;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What a cluster has used in a month, as the page <i>Usage</i> shows it.
  *
  * @param report by the values of a label, or by nodes
- * @param hours of each day, node and user
+ * @param users the GPU-hours of each; none if the email doesn't list them
  */
-record MonthUsage(YearMonth month, UsageReport report, List<UserHours> hours) {
+record MonthUsage(YearMonth month, UsageReport report, List<UsageLine> users) {
     static final String TEAM = "team";
     static final String NODE = "node";
 
     MonthUsage {
-        hours = List.copyOf(hours);
+        users = List.copyOf(users);
     }
 
-    /** @param group a label, or {@value #NODE}; nodes if there is no such label */
-    static MonthUsage of(UsageReports reports, YearMonth month, String group, Instant now) throws IOException {
-        String name = month.toString();
-        UsagePeriod period = UsagePeriod.parse(Optional.of(name), Optional.empty(), Optional.empty(), now);
-        UsageReport asked = reports.of(period, group);
+    /** The usage for an email: by the email's label or by team, and by node if there is no such label. */
+    static MonthUsage of(UsageReports reports, YearMonth month, Report email, Instant now) throws IOException {
+        String group = email.label() == null ? TEAM : email.label().name();
+        UsagePeriod period = UsagePeriod.parse(Optional.of(month.toString()), Optional.empty(), Optional.empty(), now);
         return new MonthUsage(
                 month,
-                asked.group().equals(group) ? asked : reports.of(period, NODE),
-                reports.hours().of(name).map(PeriodHours::hours).orElse(List.of()));
+                reports.of(period, group, NODE),
+                email.hasPeople() ? reports.people(month, email.label()) : List.of());
     }
 
     /** The name of the month: {@code "November"}. */
@@ -70,28 +63,11 @@ record MonthUsage(YearMonth month, UsageReport report, List<UserHours> hours) {
                 .toList());
     }
 
-    /** The GPU-hours of people on all nodes, or on those that had a label on that day; the most first. */
-    SequencedMap<String, UsageLine> people(@Nullable Label label) {
-        Map<String, List<UserHours>> users = hours.stream()
-                .filter(line -> !line.user().isEmpty())
-                .filter(line -> label == null || line.labels().contains(label))
-                .collect(Collectors.groupingBy(UserHours::user));
-        return byName(users.entrySet().stream()
-                .map(user -> line(user.getKey(), user.getValue()))
+    /** The GPU-hours of people on the nodes that the email is about; the most first. */
+    SequencedMap<String, UsageLine> people() {
+        return byName(users.stream()
                 .sorted(Comparator.comparingDouble(UsageLine::hours).reversed().thenComparing(UsageLine::name))
                 .toList());
-    }
-
-    private static UsageLine line(String user, List<UserHours> lines) {
-        return new UsageLine(
-                user,
-                0,
-                0,
-                lines.stream().mapToDouble(UserHours::hours).sum(),
-                lines.stream().mapToDouble(UserHours::idle).sum(),
-                0,
-                Cost.NONE,
-                false);
     }
 
     private static SequencedMap<String, UsageLine> byName(List<UsageLine> lines) {

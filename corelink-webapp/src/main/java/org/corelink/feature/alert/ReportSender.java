@@ -22,12 +22,11 @@ record ReportSender(UsageReports usage, Deliveries deliveries) {
     }
 
     private MonthText text(Report report, YearMonth month) throws IOException {
-        String group = report.label() == null ? MonthUsage.TEAM : report.label().name();
         Instant now = Instant.now();
         return new MonthText(
                 report,
-                MonthUsage.of(usage, month, group, now),
-                MonthUsage.of(usage, month.minusMonths(1), group, now));
+                MonthUsage.of(usage, month, report, now),
+                MonthUsage.of(usage, month.minusMonths(1), report, now));
     }
 
     /** The last whole month. */

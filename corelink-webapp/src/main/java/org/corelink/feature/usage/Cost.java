@@ -36,12 +36,6 @@ public record Cost(SortedMap<String, Double> amounts) {
         return new Cost(sums);
     }
 
-    Cost times(double factor) {
-        SortedMap<String, Double> parts = new TreeMap<>(amounts);
-        parts.replaceAll((_, amount) -> factor * amount);
-        return new Cost(parts);
-    }
-
     /** For people: {@code 1,204.50 EUR}, {@code 12.30 EUR + 4.10 USD}. */
     public String text() {
         boolean isSmall = amounts.values().stream().allMatch(amount -> amount < LEAST);

@@ -22,6 +22,11 @@ record EnergyCosts(PriceDays prices, UsagePeriod period, DayEnergy published) {
         Double on(UserHours line, LocalDate day);
     }
 
+    /** Whether the energy of a line can have several prices. Otherwise, the price of its day applies. */
+    boolean spansPrices() {
+        return period.isRecent() && prices.changes().size() >= 2;
+    }
+
     Cost of(UserHours line) {
         return of(line.day(), line.energy(), day -> {
             Double energy = published.on(line, day);
@@ -37,7 +42,7 @@ record EnergyCosts(PriceDays prices, UsagePeriod period, DayEnergy published) {
      * @param energy of a whole day, by which the sum of a recent period is divided between its days
      */
     private Cost of(LocalDate day, double kilowattHours, ToDoubleFunction<LocalDate> energy) {
-        if (!period.isRecent() || prices.changes().size() < 2) {
+        if (!spansPrices()) {
             return cost(day, kilowattHours);
         }
         boolean isKnown = sum(energy) > 0;

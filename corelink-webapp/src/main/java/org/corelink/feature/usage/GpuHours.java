@@ -1,34 +1,33 @@
 package org.corelink.feature.usage;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.files.FileCalls;
-import org.corelink.files.StateFile;
+import org.corelink.feature.usage.MonthFiles.Month;
+import org.corelink.feature.usage.PublishedHours.NodeHours;
+import org.corelink.files.LimitException;
 import org.corelink.files.WriteLog;
 import org.corelink.gossip.NodeId;
 import org.corelink.node.usage.HoursReading;
 import org.corelink.node.usage.HoursReading.FormerLabels;
 import org.corelink.node.usage.UserDays;
 import org.corelink.shared.Impure;
-import org.corelink.shared.PrivateFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,28 +36,25 @@ import org.jspecify.annotations.Nullable;
  */
 @Impure
 public final class GpuHours {
-    private static final String END = ".csv";
     private static final int MONTHS_KEPT = 36;
-    private static final int MAX_BYTES = 64 << 20;
-    private static final FileTime NO_FILE = FileTime.fromMillis(0);
 
     /** Files of large clusters have megabytes, and nodes publish all again after a crash. */
     private static final Duration PAUSE = Duration.ofHours(1);
 
     private static final System.Logger LOG = System.getLogger(GpuHours.class.getName());
 
-    private final Path folder;
+    private final MonthFiles files;
     private final boolean isOn;
     private final PublishedHours published;
     private final Supplier<ClusterView> views;
     private final Supplier<PublishedDays> own;
     private final WriteLog writes;
-    private final FileCalls calls;
 
     // Of the thread that looks.
     private Instant saved = Instant.EPOCH;
     private boolean hasOwnLabels;
     private final LabelDays ownLabels = new LabelDays();
+    private final Set<YearMonth> tooLarge = new HashSet<>();
 
     private volatile List<FormerLabels> formerLabels = List.of();
 
@@ -76,14 +72,13 @@ public final class GpuHours {
             PublishedHours published,
             Supplier<ClusterView> views,
             Supplier<PublishedDays> own) {
-        this.folder = data.resolve("history").resolve("people");
+        files = new MonthFiles(data.resolve("history").resolve("people"));
         this.isOn = isOn;
         this.published = published;
         this.views = views;
         this.own = own;
-        calls = new FileCalls(folder);
         writes = new WriteLog(
-                folder,
+                files.folder(),
                 "CoreLink tries again every hour, and the nodes keep the GPU-hours of " + UserDays.MOST + " days");
     }
 
@@ -125,13 +120,23 @@ public final class GpuHours {
             LocalDate first = published.date().minusDays(UserDays.MOST);
             Stream.iterate(YearMonth.from(first), month -> month.plusMonths(1))
                     .limit(3)
-                    .flatMap(month -> readable(month).stream())
-                    .filter(line -> line.isMark() && line.node().equals(self.id()))
-                    .forEach(line -> ownLabels.put(line.day().toEpochDay(), line.labels()));
+                    .forEach(month -> readOwnLabels(month, self.id()));
         }
         ownLabels.put(published.date().toEpochDay(), PublishedHours.labels(self.state()));
         List<FormerLabels> all = ownLabels.former();
         formerLabels = all.subList(Math.max(0, all.size() - HoursReading.MOST_LABELS), all.size());
+    }
+
+    private void readOwnLabels(YearMonth month, NodeId self) {
+        try (Month stored = files.open(month, Map.of(), new HoursParser())) {
+            for (LocalDate day : stored.days()) {
+                stored.on(day).stream()
+                        .filter(line -> line.isMark() && line.node().equals(self))
+                        .forEach(line -> ownLabels.put(day.toEpochDay(), line.labels()));
+            }
+        } catch (IOException | LimitException e) {
+            LOG.log(System.Logger.Level.DEBUG, "former labels are unknown", e);
+        }
     }
 
     public void save() {
@@ -141,147 +146,124 @@ public final class GpuHours {
         saved = published.now();
         var _ = writes.attempt(() -> {
             for (YearMonth month : published.months()) {
-                List<UserHours> stored = read(month);
-                List<UserHours> newest = merged(month, stored);
-                if (!newest.equals(stored)) {
-                    write(month, newest);
-                }
+                save(month);
             }
         });
     }
 
-    private List<UserHours> merged(YearMonth month, List<UserHours> stored) {
-        MonthHours hours = new MonthHours(month, stored);
-        published.nodes().forEach(hours::with);
-        return hours.lines();
-    }
-
-    private void write(YearMonth month, List<UserHours> hours) throws IOException {
-        PrivateFile.createFolder(folder.resolveSibling(""));
-        PrivateFile.createFolder(folder);
-        // The whole file: after a crash, it is the former one or the new one.
-        file(month).replace(csv(hours));
-        for (YearMonth old : months().stream().skip(MONTHS_KEPT).toList()) {
-            Files.deleteIfExists(folder.resolve(old + END));
-        }
-    }
-
-    private static String csv(List<UserHours> hours) {
-        return hours.stream().map(UserHours::line).collect(Collectors.joining("", UserHours.HEAD, ""));
-    }
-
-    private StateFile file(YearMonth month) {
-        return new StateFile(path(month), MAX_BYTES, "");
-    }
-
-    private Path path(YearMonth month) {
-        return folder.resolve(month + END);
-    }
-
-    /** The current month and those with a file, the newest first. */
-    private List<YearMonth> months() throws IOException {
-        calls.requireAnswer();
-        YearMonth current = YearMonth.from(published.date());
-        TreeSet<YearMonth> months = new TreeSet<>(Set.of(current));
-        if (Files.isDirectory(folder)) {
-            try (Stream<Path> files = Files.list(folder)) {
-                files.map(file -> file.getFileName().toString())
-                        .filter(name -> name.matches("\\d{4}-(0[1-9]|1[0-2])\\.csv"))
-                        .map(name -> YearMonth.parse(name.replace(END, "")))
-                        .filter(month -> !month.isAfter(current))
-                        .forEach(months::add);
+    private void save(YearMonth month) throws IOException {
+        try (Month stored = open(month, new HoursParser())) {
+            if (stored.isOutdated()) {
+                stored.save();
+                for (YearMonth old :
+                        months().descendingSet().stream().skip(MONTHS_KEPT).toList()) {
+                    files.delete(old);
+                }
+            }
+            tooLarge.remove(month);
+        } catch (LimitException e) {
+            if (tooLarge.add(month)) {
+                LOG.log(System.Logger.Level.WARNING, "New GPU-hours of {0} aren''t stored. {1}", month, e.getMessage());
             }
         }
-        return List.copyOf(months.descendingSet());
     }
 
-    private List<UserHours> read(YearMonth month) throws IOException {
-        return file(month)
-                .load()
-                .lines()
-                .flatMap(line -> UserHours.parse(line).stream())
-                .toList();
-    }
-
-    private List<UserHours> readable(YearMonth month) {
-        try {
-            return read(month);
-        } catch (IOException e) {
-            LOG.log(System.Logger.Level.DEBUG, "former labels are unknown", e);
-            return List.of();
+    /** The current month and earlier ones with a file; none if this node doesn't store hours. */
+    NavigableSet<YearMonth> months() throws IOException {
+        if (!isOn) {
+            return Collections.emptyNavigableSet();
         }
+        YearMonth current = YearMonth.from(published.date());
+        NavigableSet<YearMonth> months = files.months();
+        months.add(current);
+        return months.headSet(current, true);
+    }
+
+    /** Opens one of the {@link #months}. */
+    Month open(YearMonth month, HoursParser parser) throws IOException {
+        return files.open(month, Map.copyOf(published.nodes()), parser);
+    }
+
+    MonthFiles files() {
+        return files;
+    }
+
+    PublishedHours published() {
+        return published;
     }
 
     /** The periods with hours: {@code day}, {@code week}, then months such as {@code 2026-12} and years, the newest first. */
     public List<String> periods() throws IOException {
         List<String> periods = new ArrayList<>(isOn ? List.of(UsagePeriod.DAY, UsagePeriod.WEEK) : List.of());
-        if (isOn) {
-            months().forEach(month -> periods.add(month.toString()));
-            months().stream()
-                    .map(month -> Integer.toString(month.getYear()))
-                    .distinct()
-                    .forEach(periods::add);
-        }
+        NavigableSet<YearMonth> months = months().descendingSet();
+        months.forEach(month -> periods.add(month.toString()));
+        months.stream()
+                .map(month -> Integer.toString(month.getYear()))
+                .distinct()
+                .forEach(periods::add);
         return periods;
     }
 
-    /** The hours of one of the {@link #periods}; empty for any other text. */
-    public Optional<PeriodHours> of(String period) throws IOException {
-        if (!periods().contains(period)) {
-            return Optional.empty();
+    /** The hours of the last 24 hours or 7 days; none if this node does not store them. */
+    RecentHours recent(UsagePeriod period) {
+        return isOn ? RecentHours.of(views.get(), published, period.name().equals(UsagePeriod.WEEK)) : RecentHours.NONE;
+    }
+
+    /** The hours of a recent period by day; empty for the last 24 hours. */
+    Stream<UserHours> recentDays(UsagePeriod period) {
+        return isOn && !period.name().equals(UsagePeriod.DAY)
+                ? DayHours.published(published.nodes(), period.first(), period.last())
+                : Stream.empty();
+    }
+
+    /** The last day of a period that can have hours. The clock of a node can be ahead. */
+    LocalDate lastDay(UsagePeriod period) {
+        LocalDate today = published.date();
+        return period.last().isBefore(today) ? period.last() : today.plusDays(1);
+    }
+
+    /** Passes the lines of each day with its marks to a consumer. The period is within one of the {@link #months}. */
+    void readDays(UsagePeriod period, HoursParser parser, Consumer<List<UserHours>> consumer) throws IOException {
+        LocalDate last = lastDay(period);
+        try (Month month = open(YearMonth.from(period.first()), parser)) {
+            for (LocalDate day : month.days().tailSet(period.first())) {
+                if (!day.isAfter(last)) {
+                    consumer.accept(month.on(day));
+                }
+            }
         }
-        return Optional.of(
-                of(UsagePeriod.parse(Optional.of(period), Optional.empty(), Optional.empty(), published.now())));
     }
 
-    /** The hours of a period; none if this node does not store them. */
-    PeriodHours of(UsagePeriod period) throws IOException {
-        if (!isOn) {
-            return PeriodHours.NONE;
-        }
-        return period.isRecent()
-                ? PeriodHours.recent(views.get(), published, period.name().equals(UsagePeriod.WEEK))
-                : between(period.first(), period.last());
+    /** Whether nodes can still publish days of a month. */
+    boolean isPublished(YearMonth month) {
+        return month.atEndOfMonth().isAfter(published.date().minusDays(UserDays.MOST + 1))
+                || published.months().contains(month);
     }
 
-    /**
-     * The version of a month that nodes no longer publish: it changes only with its file.
-     *
-     * @return empty if nodes can still publish days of the month
-     */
-    Optional<FileTime> version(YearMonth month) throws IOException {
-        if (month.atEndOfMonth().isAfter(published.date().minusDays(UserDays.MOST + 1))
-                || published.months().contains(month)) {
-            return Optional.empty();
-        }
-        return Optional.of(has(month) ? Files.getLastModifiedTime(path(month)) : NO_FILE);
-    }
-
-    /** Whether a month can have hours. */
-    boolean has(YearMonth month) throws IOException {
-        return isOn && months().contains(month);
-    }
-
-    /** The nodes that are publishing their users. */
+    /** The nodes that are publishing their users, which takes a while after the start of this console. */
     Set<NodeId> loading(ClusterView view) {
-        return isOn ? PeriodHours.loading(view, published) : Set.of();
+        return view.nodes().stream()
+                .filter(node -> isOn && node.isAlive() && node.state().host().usage() != null)
+                .filter(node ->
+                        published.of(node.id()).map(NodeHours::lacksUsers).orElse(true))
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
     }
 
-    /** The days of a period that nodes have not published yet. */
+    /** The days of a period that nodes have not published yet, except for nodes that are loading. */
     List<MissingDays> missing(
             UsagePeriod period, Map<NodeId, MarkedDays> marks, ClusterView view, Set<NodeId> loading) {
-        LocalDate end = Collections.min(List.of(period.last(), published.date()));
-        return isOn ? PeriodHours.missing(marks, view, loading, period.first(), end) : List.of();
-    }
-
-    /** The hours of a period by day; empty for the last 24 hours. */
-    List<UserHours> days(UsagePeriod period, PeriodHours found) {
-        if (!period.isRecent()) {
-            return found.hours();
+        if (!isOn) {
+            return List.of();
         }
-        return isOn && !period.name().equals(UsagePeriod.DAY)
-                ? MonthHours.days(published.nodes(), period.first(), period.last())
-                : List.of();
+        LocalDate end = Collections.min(List.of(period.last(), published.date()));
+        Set<String> hosts = view.nodes().stream()
+                .filter(node -> loading.contains(node.id()))
+                .map(NodeView::name)
+                .collect(Collectors.toSet());
+        return MissingDays.of(marks, view, period.first(), end).stream()
+                .filter(days -> !hosts.contains(days.host()))
+                .toList();
     }
 
     /** The energy that the node of a line has published for its user and a day; null if it has not. */
@@ -291,21 +273,5 @@ public final class GpuHours {
                 .of(line.node())
                 .map(node -> node.energyOn(line.user(), day.toEpochDay()))
                 .orElse(null);
-    }
-
-    private PeriodHours between(LocalDate first, LocalDate last) throws IOException {
-        List<UserHours> lines = new ArrayList<>();
-        LocalDate today = published.date();
-        // The clock of a node can be ahead.
-        LocalDate end = last.isBefore(today) ? last : today.plusDays(1);
-        for (YearMonth month : months().reversed()) {
-            if (!month.isBefore(YearMonth.from(first)) && !month.isAfter(YearMonth.from(last))) {
-                merged(month, read(month)).stream()
-                        .filter(line ->
-                                !line.day().isBefore(first) && !line.day().isAfter(end))
-                        .forEach(lines::add);
-            }
-        }
-        return PeriodHours.of(lines, views.get(), published, first, last.isAfter(today) ? today : last);
     }
 }

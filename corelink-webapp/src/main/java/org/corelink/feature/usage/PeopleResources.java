@@ -24,27 +24,25 @@ public record PeopleResources(UsageReports usage) {
     }
 
     private ApiResponse report(Call call) {
-        return Call.read(() -> {
-            UsagePeriod period = UsagePeriod.parse(
-                    call.parameter(PERIOD),
-                    call.parameter("from"),
-                    call.parameter("to"),
-                    call.snapshot().time());
-            try {
-                UsageReport report = usage.of(period, call.parameter("by").orElse(""));
-                return csv(
-                        new UsageCsv(report, usage.prices().current()).text(),
-                        "usage-" + period.first(),
-                        report.loading());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        UsagePeriod period = Call.read(() -> UsagePeriod.parse(
+                call.parameter(PERIOD),
+                call.parameter("from"),
+                call.parameter("to"),
+                call.snapshot().time()));
+        try {
+            UsageReport report = usage.of(period, call.parameter("by").orElse(""));
+            String lines = new UsageCsv(report, usage.prices().current()).text();
+            return download(
+                    ApiResponse.csv(lines.getBytes(StandardCharsets.UTF_8)),
+                    "usage-" + period.first(),
+                    report.loading());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    private static ApiResponse csv(String lines, String name, int loading) {
-        ApiResponse answer =
-                ApiResponse.csv(lines.getBytes(StandardCharsets.UTF_8)).asFile(name + ".csv");
+    private static ApiResponse download(ApiResponse csv, String name, int loading) {
+        ApiResponse answer = csv.asFile(name + ".csv");
         return loading == 0 ? answer : answer.with("CoreLink-Loading-Nodes", Integer.toString(loading));
     }
 
@@ -55,15 +53,14 @@ public record PeopleResources(UsageReports usage) {
         }
         List<String> columns =
                 Call.read(() -> HoursCsv.columns(call.parameter(COLUMNS).orElse("")));
-        String period = call.parameter(PERIOD).orElse(UsagePeriod.DAY);
+        String name = call.parameter(PERIOD).orElse(UsagePeriod.DAY);
         try {
-            return hours.of(period)
-                    .map(found -> csv(
-                            new HoursCsv(found.hours(), columns).text(),
-                            "gpu-hours-" + period,
-                            found.loading().size()))
-                    .orElse(Problem.INVALID_PARAMETER.answer(
-                            PERIOD + " must be one of " + String.join(", ", hours.periods()) + "."));
+            List<String> periods = hours.periods();
+            if (!periods.contains(name)) {
+                return Problem.INVALID_PARAMETER.answer(PERIOD + " must be one of " + String.join(", ", periods) + ".");
+            }
+            int loading = hours.loading(call.snapshot().view()).size();
+            return download(usage.downloads().of(name, columns), "gpu-hours-" + name, loading);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -97,6 +97,46 @@ public final class PublishedHours {
                     .sum();
         }
 
+        /** Whether any user has a value for that day. */
+        boolean covers(long day) {
+            for (UserDays user : users.values()) {
+                if (user.on(day) != null) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        /** Changes with everything that the lines of these days are made from. */
+        private long fingerprint(long first, long last) {
+            if (users.values().stream().noneMatch(user -> user.first() <= last && user.today() >= first)) {
+                return 0;
+            }
+            long days = 0;
+            for (long day = first; day <= last; day++) {
+                if (covers(day)) {
+                    days = mix(mix(days, day), Objects.hash(host, isEstimated, labelsOn(day)));
+                }
+            }
+            // A sum, because the order of the users differs between starts.
+            return days
+                    + users.values().stream()
+                            .mapToLong(user -> fingerprint(user, first, last))
+                            .sum();
+        }
+
+        private long fingerprint(UserDays user, long first, long last) {
+            long hash = mix(user.user().hashCode(), Math.min(user.today(), last + 1));
+            EnergyDays known = energy.get(user.user());
+            for (long day = first; day <= last; day++) {
+                DayTime time = user.on(day);
+                Double kilowattHours = known == null ? null : known.on(day);
+                hash = mix(hash, time == null ? -1 : ((long) time.all() << Integer.SIZE) + time.idle());
+                hash = mix(hash, kilowattHours == null ? -1 : Double.doubleToLongBits(kilowattHours));
+            }
+            return hash;
+        }
+
         List<Label> labelsOn(long day) {
             return former.labelsOn(day).orElse(labels);
         }
@@ -198,6 +238,21 @@ public final class PublishedHours {
 
     Map<NodeId, NodeHours> nodes() {
         return nodes;
+    }
+
+    /** Changes whenever the nodes publish something new about these days. */
+    long fingerprint(LocalDate first, LocalDate last) {
+        long sum = 0;
+        for (Map.Entry<NodeId, NodeHours> node : nodes.entrySet()) {
+            long days = node.getValue().fingerprint(first.toEpochDay(), last.toEpochDay());
+            sum += days == 0 ? 0 : mix(days, node.getKey().hashCode());
+        }
+        return sum;
+    }
+
+    private static long mix(long hash, long value) {
+        long mixed = (hash + value + 1) * 0x9E3779B97F4A7C15L;
+        return mixed ^ (mixed >>> Integer.SIZE);
     }
 
     /** The months of which days are published. */

@@ -16,13 +16,21 @@ import org.corelink.node.HostReading;
 import org.corelink.node.label.LabelWatch;
 import org.corelink.node.usage.HoursReading;
 import org.corelink.shared.Impure;
+import org.corelink.shared.TaskThread;
 
 /** GPU-hours, energy and cost of users. */
 @Impure
 public final class Usage implements Feature {
+    private static final int PREPARE_MINUTES = 60;
+
     private final GpuHours hours;
     private final EnergyPrices prices;
     private final UsageReports reports;
+
+    private final TaskThread background = new TaskThread("usage-prepare");
+
+    /** Used by the thread that counts. */
+    private long minutes;
 
     /** Empty if this node publishes nothing about its users. */
     private final Optional<UsageWatch> watch;
@@ -50,12 +58,16 @@ public final class Usage implements Feature {
                         console.get(RunWatch.class),
                         console.get(ReadingStore.class)::stored));
         watch = settings.people() ? Optional.of(UsageWatch.start(data, this::count, hours::save)) : Optional.empty();
+        console.run(background);
         watch.ifPresent(console::run);
     }
 
     private void count() {
         hours.look();
         prices.look();
+        if (minutes++ % PREPARE_MINUTES == 0) {
+            background.run("preparing monthly sums", reports::prepare);
+        }
     }
 
     private PublishedDays days() {

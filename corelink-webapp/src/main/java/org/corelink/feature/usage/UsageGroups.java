@@ -1,9 +1,7 @@
 package org.corelink.feature.usage;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -11,9 +9,9 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
+import org.corelink.feature.usage.HoursTable.Source;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.Gpu;
-import org.corelink.history.readings.StoredReadings.GpuEnergy;
 import org.corelink.node.label.Label;
 
 /**
@@ -32,11 +30,8 @@ record UsageGroups(String name, Map<NodeId, NodeView> nodes, Map<NodeId, List<La
     /** The group without a name: removed nodes, nodes without the label, or energy and GPUs without a known user. */
     static final String OTHER = "";
 
-    static UsageGroups of(String name, ClusterView view, PeriodHours hours) {
-        Map<NodeId, List<Label>> labels = new HashMap<>();
-        hours.hours().forEach(line -> labels.put(line.node(), line.labels()));
-        return new UsageGroups(name, view.byId(), labels);
-    }
+    /** Stands for any label that no node of a period has, so that everything is in {@link #OTHER}. */
+    static final String UNUSED_LABEL = "";
 
     boolean isOf(String kind) {
         return name.equals(kind);
@@ -58,15 +53,14 @@ record UsageGroups(String name, Map<NodeId, NodeView> nodes, Map<NodeId, List<La
                 .toList();
     }
 
-    /** Changes if the groups of former days do: with the names, labels and GPUs of the nodes. */
-    static int fingerprint(ClusterView view) {
-        return view.nodes().stream()
-                .mapToInt(node -> Objects.hash(
-                        node.id(),
+    /** Everything about a node's current state that the groups of earlier days depend on. */
+    static String fingerprint(NodeView node) {
+        return List.of(
                         node.name(),
                         PublishedHours.labels(node.state()),
-                        node.state().gpus().stream().map(Gpu::model).toList()))
-                .sum();
+                        model(node),
+                        node.state().simulated())
+                .toString();
     }
 
     /** The groups to which a GPU belongs now: of people, those who use it. */
@@ -83,21 +77,23 @@ record UsageGroups(String name, Map<NodeId, NodeView> nodes, Map<NodeId, List<La
     }
 
     String of(UserHours line) {
+        return isOf(USER) ? line.user() : of(new Source(line.node(), line.host(), line.labels()));
+    }
+
+    /** The group of all lines from a source. Not for grouping by user. */
+    String of(Source source) {
         return switch (name) {
-            case USER -> line.user();
-            case NODE -> line.host();
-            case MODEL -> model(line.node());
-            default -> value(line.labels());
+            case NODE -> source.host();
+            case MODEL -> model(source.node());
+            default -> value(source.labels());
         };
     }
 
-    String of(GpuEnergy energy) {
-        return of(energy.node(), energy.gpu());
-    }
-
-    private String of(NodeId id, int gpu) {
+    /** The group of a GPU's energy if its users are unknown. */
+    String of(NodeId id, int gpu) {
         Optional<NodeView> node = Optional.ofNullable(nodes.get(id));
         return switch (name) {
+            case USER -> OTHER;
             case NODE -> node.map(NodeView::name).orElse(OTHER);
             case MODEL -> model(id);
             case GPU -> node.map(known -> known.name() + " GPU " + gpu).orElse(OTHER);
@@ -110,12 +106,12 @@ record UsageGroups(String name, Map<NodeId, NodeView> nodes, Map<NodeId, List<La
 
     /** Hours are counted by node, so a node with several models is a group of its own. */
     private String model(NodeId id) {
-        return Optional.ofNullable(nodes.get(id)).stream()
-                .flatMap(node -> node.state().gpus().stream())
-                .map(Gpu::model)
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(" + "));
+        NodeView node = nodes.get(id);
+        return node == null ? OTHER : model(node);
+    }
+
+    private static String model(NodeView node) {
+        return node.state().gpus().stream().map(Gpu::model).distinct().sorted().collect(Collectors.joining(" + "));
     }
 
     private String value(List<Label> all) {

@@ -66,13 +66,14 @@ public record UsageLines(String group, boolean hasCost) {
             String energy,
             String cost) {}
 
-    /** The lines, sorted by a column. */
-    List<Line> of(List<UsageLine> lines, String sort) {
+    /** The first lines, sorted by a column. */
+    List<Line> of(List<UsageLine> lines, String sort, int limit) {
         double most = lines.stream().mapToDouble(UsageLine::hours).max().orElse(0);
         double mostEnergy =
                 lines.stream().mapToDouble(UsageLine::kilowattHours).max().orElse(0);
         return lines.stream()
                 .sorted(COLUMNS.get(sort))
+                .limit(limit)
                 .map(line -> text(
                         line, most > 0 ? line.hours() / most : mostEnergy > 0 ? line.kilowattHours() / mostEnergy : 0))
                 .toList();

@@ -1,5 +1,6 @@
 package org.corelink.feature.usage;
 
+import jakarta.annotation.PreDestroy;
 import jakarta.enterprise.context.RequestScoped;
 import jakarta.faces.context.FacesContext;
 import jakarta.inject.Inject;
@@ -9,9 +10,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +21,8 @@ import org.corelink.cluster.People;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.Summary;
 import org.corelink.console.Console;
+import org.corelink.files.LimitException;
+import org.corelink.files.MemoryBudget;
 import org.corelink.history.readings.EnergyPrice;
 import org.corelink.node.label.Label;
 import org.corelink.web.Plot;
@@ -36,19 +37,33 @@ public class UsagePage {
     private static final int MOST_MISSING = 4;
     private static final int MOST_RUNS = 20;
 
+    /** More than the GPUs of the largest cluster. The CSV has all rows. */
+    static final int MAX_ROWS = 5_000;
+
+    /** The texts and the drawing of a row. */
+    private static final int ROW_BYTES = 1_000;
+
     private final ClusterView view;
     private final People people;
     private final UsageAddress address;
     private final @Nullable UsagePeriod period;
-    private final @Nullable UsageReport report;
-    private final Optional<Instant> energySince;
-    private final IdleHosts idle;
     private final List<String> stored;
     private final Optional<EnergyPrice> price;
     private final String prices;
     private final boolean isPriceGiven;
-    private final String mistake;
-    private final Map<String, Optional<UsageDays.Columns>> days = new HashMap<>();
+    private String mistake;
+    private int status;
+    private @Nullable UsageReport report;
+    private Optional<Instant> energySince = Optional.empty();
+    private IdleHosts idle = IdleHosts.NONE;
+    private List<UsageLines.Line> lines = List.of();
+    private int rowCount;
+    private MemoryBudget.Share memory = () -> {};
+
+    // The drawing of the row that is being rendered.
+    private @Nullable String drawnRow;
+    private UsageDays.@Nullable Columns drawing;
+
     private List<RunLine> runs = List.of();
 
     @Inject
@@ -56,12 +71,20 @@ public class UsagePage {
         this(new UsageAddress(request::getParameter), console.view(), console.get(UsageReports.class), Instant.now());
         UsageReports reports = console.get(UsageReports.class);
         ReaderZone zone = new ReaderZone(request);
-        this.runs = Stream.concat(reports.runs().stream(), reports.endedRuns().stream())
-                .filter(run -> run.run().user().equals(address.open()))
-                .sorted(Comparator.comparing(run -> !RunLine.isWrong(run)))
-                .limit(MOST_RUNS)
-                .map(run -> RunLine.of(run, reports::energy, zone, Instant.now()))
-                .toList();
+        try {
+            this.runs = Stream.concat(reports.runs().stream(), reports.endedRuns().stream())
+                    .filter(run -> run.run().user().equals(address.open()))
+                    .sorted(Comparator.comparing(run -> !RunLine.isWrong(run)))
+                    .limit(MOST_RUNS)
+                    .map(run -> RunLine.of(run, reports::energy, zone, Instant.now()))
+                    .toList();
+        } catch (LimitException e) {
+            refuse(e);
+        } catch (RuntimeException e) {
+            // The container doesn't destroy a bean whose constructor fails.
+            memory.close();
+            throw e;
+        }
     }
 
     UsagePage(UsageAddress address, ClusterView view, UsageReports reports, Instant now) throws IOException {
@@ -80,17 +103,43 @@ public class UsagePage {
             wrong = String.valueOf(e.getMessage());
         }
         period = asked;
+        status = asked == null ? HttpServletResponse.SC_BAD_REQUEST : HttpServletResponse.SC_OK;
         mistake = wrong;
-        report = asked == null ? null : reports.of(asked, address.group());
-        idle = asked == null ? IdleHosts.NONE : reports.idle(asked);
-        energySince = report == null || report.isEnergyComplete() ? Optional.empty() : reports.readingsSince();
+        if (asked != null) {
+            try {
+                load(reports, asked);
+            } catch (LimitException e) {
+                refuse(e);
+            }
+        }
+    }
+
+    /** Keeps only the rows that the page shows, because a slow client can hold them for a long time. */
+    private void load(UsageReports reports, UsagePeriod asked) throws IOException {
+        UsageReport all = reports.of(asked, address.group());
+        rowCount = all.lines().size();
+        lines = new UsageLines(all.group(), price.isPresent()).of(all.lines(), address.sort(), MAX_ROWS);
+        report = all.withoutLines(all.days().only(lines.stream().map(UsageLines.Line::name)));
+        idle = reports.idle(asked);
+        energySince = all.isEnergyComplete() ? Optional.empty() : reports.readingsSince();
+        memory = reports.pages().take(lines.size() * ROW_BYTES);
+    }
+
+    private void refuse(LimitException limit) {
+        mistake = String.valueOf(limit.getMessage());
+        status = limit.isTemporary() ? HttpServletResponse.SC_SERVICE_UNAVAILABLE : HttpServletResponse.SC_CONFLICT;
+    }
+
+    @PreDestroy
+    void release() {
+        memory.close();
     }
 
     private UsageReport report() {
         return Objects.requireNonNull(report);
     }
 
-    /** What is wrong with the period in the address; empty for nothing. */
+    /** Why there is no report: an invalid period, or a limit. Empty if there is one. */
     public String getMistake() {
         return mistake;
     }
@@ -98,9 +147,7 @@ public class UsagePage {
     /** Gives the answer its status, before anything of the page is written. */
     public void answer() {
         if (!mistake.isEmpty()) {
-            FacesContext.getCurrentInstance()
-                    .getExternalContext()
-                    .setResponseStatus(HttpServletResponse.SC_BAD_REQUEST);
+            FacesContext.getCurrentInstance().getExternalContext().setResponseStatus(status);
         }
     }
 
@@ -157,13 +204,25 @@ public class UsagePage {
     }
 
     public List<UsageLines.Line> getLines() {
-        return new UsageLines(getGroup(), price.isPresent()).of(report().lines(), address.sort());
+        return lines;
+    }
+
+    /** Number of rows in the report, of which the page may show only the first. */
+    public int getRowCount() {
+        return rowCount;
     }
 
     /** The GPU-hours of a line by day; null if it has none. */
+    @SuppressWarnings("ThreadPriorityCheck") // See the comment at the call.
     public UsageDays.@Nullable Columns days(String name) {
         // Faces asks several times.
-        return days.computeIfAbsent(name, report().days()::of).orElse(null);
+        if (!name.equals(drawnRow)) {
+            drawnRow = name;
+            drawing = report().days().of(name).orElse(null);
+            // Virtual threads aren't preempted, so a long table would hold up other requests.
+            Thread.yield();
+        }
+        return drawing;
     }
 
     /** The user whose runs are listed; empty for none. */

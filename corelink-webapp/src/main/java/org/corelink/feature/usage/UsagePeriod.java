@@ -30,6 +30,10 @@ public record UsagePeriod(String name, Instant from, Instant to) {
     /** The periods that pages offer first. */
     public static final List<String> USUAL = List.of(DAY, WEEK, "month", "last-month", "year");
 
+    private static final double SECONDS_PER_HOUR = 3_600;
+    private static final int MAX_YEARS = 100;
+    private static final Duration MAX_LENGTH = Duration.ofDays(MAX_YEARS * 366L);
+
     /**
      * The period that an address asks for. An unknown name stands for the last seven days.
      *
@@ -39,6 +43,10 @@ public record UsagePeriod(String name, Instant from, Instant to) {
     public static UsagePeriod parse(Optional<String> name, Optional<String> from, Optional<String> to, Instant now) {
         if (from.isPresent() || to.isPresent()) {
             HistoryPeriod given = HistoryPeriod.parse(from, to, HistoryPeriod.MOST_POINTS, now);
+            if (given.end() - given.start() > MAX_LENGTH.toSeconds()) {
+                throw new IllegalArgumentException(
+                        "from and to can be at most " + MAX_YEARS + " years apart. Choose a shorter period");
+            }
             return new UsagePeriod("", Instant.ofEpochSecond(given.start()), Instant.ofEpochSecond(given.end()));
         }
         return named(name.orElse(WEEK), now);
@@ -105,15 +113,20 @@ public record UsagePeriod(String name, Instant from, Instant to) {
         return date(to.minusNanos(1));
     }
 
-    /** When the part of a day begins that belongs to the period. A period of the last hours or days counts as one day. */
-    Instant startOf(LocalDate day) {
-        return isRecent() ? from : start(day);
+    /** For how many hours of a day in this period there are readings. A period of the last hours or days counts as one day. */
+    double hoursOn(LocalDate day, Instant readingsSince) {
+        Instant begin = isRecent() ? from : start(day);
+        Instant midnight = start(day.plusDays(1));
+        Duration measured = Duration.between(
+                readingsSince.isAfter(begin) ? readingsSince : begin,
+                isRecent() || midnight.isAfter(to) ? to : midnight);
+        return Math.max(0, measured.toSeconds()) / SECONDS_PER_HOUR;
     }
 
-    /** When that part ends. */
-    Instant endOf(LocalDate day) {
-        Instant end = start(day.plusDays(1));
-        return isRecent() || end.isAfter(to) ? to : end;
+    /** A whole month, also if it isn't over yet. */
+    static UsagePeriod of(YearMonth month) {
+        return new UsagePeriod(
+                "", start(month.atDay(1)), start(month.plusMonths(1).atDay(1)));
     }
 
     /** Its parts in each month, from the beginning of the first day. */

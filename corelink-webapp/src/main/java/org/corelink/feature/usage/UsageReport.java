@@ -3,6 +3,7 @@ package org.corelink.feature.usage;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -67,10 +68,6 @@ public record UsageReport(
             double kilowattHours,
             Cost cost,
             boolean isIncomplete) {
-        static UsageLine ofHours(String group, UserHours line) {
-            return new UsageLine(group, 0, 0, line.hours(), line.idle(), 0, Cost.NONE, false);
-        }
-
         static UsageLine ofEnergy(String group, double kilowattHours, Cost cost) {
             return new UsageLine(group, 0, 0, 0, 0, kilowattHours, cost, false);
         }
@@ -83,10 +80,6 @@ public record UsageReport(
                     .stream()
                     .sorted(ORDER)
                     .toList();
-        }
-
-        private UsageLine withIncomplete(boolean incomplete) {
-            return new UsageLine(name, gpus, idleGpus, hours, idleHours, kilowattHours, cost, incomplete);
         }
 
         UsageLine plus(UsageLine other) {
@@ -112,29 +105,31 @@ public record UsageReport(
             ClusterView view,
             UsagePeriod period,
             String group,
-            UsageSums sums,
+            PeriodSums sums,
             List<MissingDays> missing,
             Set<NodeId> loading) {
-        UsageGroups groups = UsageGroups.of(group, view, PeriodHours.NONE);
+        UsageGroups groups = new UsageGroups(group, view.byId(), Map.of());
         Set<String> incomplete = missing.stream().map(MissingDays::host).collect(Collectors.toSet());
-        List<UsageLine> worked = sums.worked().stream()
-                .map(line -> line.withIncomplete(sums.hosts().get(line.name()).stream()
-                        .anyMatch(host -> incomplete.contains(host.name()) || loading.contains(host.node()))))
-                .toList();
+        List<UsageLine> worked = sums.worked(host -> incomplete.contains(host.name()) || loading.contains(host.node()));
+        List<UsageLine> used = sums.used();
         Stream<List<UsageLine>> parts =
-                Stream.of(now(view, groups::of), groups.isOf(UsageGroups.GPU) ? List.of() : worked, sums.used());
+                Stream.of(now(view, groups::of), groups.isOf(UsageGroups.GPU) ? List.of() : worked, used);
         LocalDate first = sums.first();
         return new UsageReport(
                 group,
                 UsageGroups.names(view, sums.labels()),
                 UsageLine.sums(parts.flatMap(List::stream)),
-                total(view, worked, sums.used()),
+                total(view, worked, used),
                 missing,
                 first == null || period.isRecent() || !first.isAfter(period.first()) ? null : first,
                 loading.size(),
                 sums.isEnergyComplete(),
-                UsageDays.of(
-                        sums.days(), period.isRecent() ? period.first().plusDays(1) : period.first(), period.last()));
+                sums.days());
+    }
+
+    /** The totals and remarks, with other drawings. */
+    UsageReport withoutLines(UsageDays drawings) {
+        return new UsageReport(group, groups, List.of(), total, missing, since, loading, isEnergyComplete, drawings);
     }
 
     /** A GPU with several users counts once. */

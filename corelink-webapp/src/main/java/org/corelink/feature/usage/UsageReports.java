@@ -1,27 +1,32 @@
 package org.corelink.feature.usage;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.ref.SoftReference;
-import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.Collections;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.corelink.cluster.ClusterView;
-import org.corelink.cluster.NodeView;
 import org.corelink.feature.run.RunStatus;
 import org.corelink.feature.run.RunWatch;
+import org.corelink.feature.usage.MonthlySums.Inputs;
+import org.corelink.feature.usage.UsageReport.UsageLine;
+import org.corelink.files.LimitException;
+import org.corelink.files.MemoryBudget;
+import org.corelink.files.WorkQueue;
 import org.corelink.gossip.NodeId;
 import org.corelink.history.readings.HistoryPeriod;
 import org.corelink.history.readings.StoredReadings;
 import org.corelink.history.readings.StoredReadings.GpuEnergy;
+import org.corelink.node.label.Label;
 import org.corelink.shared.Impure;
 import org.corelink.shared.NewestMap;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +35,9 @@ import org.jspecify.annotations.Nullable;
 @Impure
 public final class UsageReports {
     private static final int MOST_PERIODS = 64;
-    private static final double SECONDS_PER_HOUR = 3_600;
+    private static final int MAX_PAGE_MIB = 32;
+    private static final String REPORTS = "usage reports";
+    private static final System.Logger LOG = System.getLogger(UsageReports.class.getName());
 
     private final Supplier<ClusterView> views;
     private final GpuHours hours;
@@ -38,21 +45,32 @@ public final class UsageReports {
     private final Supplier<StoredReadings> readings;
     private final EnergyPrices prices;
 
-    /** Open pages ask for the same periods every few seconds. */
-    private final Map<EnergyQuestion, List<GpuEnergy>> energies =
-            Collections.synchronizedMap(new NewestMap<>(MOST_PERIODS));
+    private final HoursDownloads downloads;
+    private final MemoryBudget pages = new MemoryBudget(MAX_PAGE_MIB);
 
-    private final Map<FormerMonth, SoftReference<UsageSums>> formerSums =
+    /** Used by the thread of {@link #monthWork}. */
+    private final MonthlySums months;
+
+    // Recent periods have their own queue, so that they don't wait for a year.
+    private final WorkQueue<Object, Object> monthWork = new WorkQueue<>("usage-months", REPORTS);
+    private final WorkQueue<ReportKey, UsageReport> recentWork = new WorkQueue<>("usage-recent", REPORTS);
+    private final WorkQueue<HistoryPeriod, List<GpuEnergy>> energyWork = new WorkQueue<>("usage-energy", REPORTS);
+
+    /** Open pages ask for the same periods every few seconds. */
+    private final Map<HistoryPeriod, SoftReference<List<GpuEnergy>>> energies =
             Collections.synchronizedMap(new NewestMap<>(MOST_PERIODS));
 
     private final IdleSearch idleHosts = new IdleSearch(this::findIdle);
 
-    /** A period, and whether each day is wanted, except of some nodes. */
-    private record EnergyQuestion(HistoryPeriod period, boolean isByDay, Set<NodeId> others) {}
+    /** @param period its name, or its times if it has none. A named period ends now, so equal requests have different times */
+    private record ReportKey(String period, List<String> groups) {
+        static ReportKey of(UsagePeriod period, List<String> groups) {
+            return new ReportKey(
+                    period.name().isEmpty() ? period.toString() : period.name() + " " + period.first(), groups);
+        }
+    }
 
-    /** A month that nodes no longer publish, with all that its sums depend on. */
-    private record FormerMonth(
-            UsagePeriod month, String group, boolean isBeforeHours, FileTime file, PriceDays prices, int nodes) {}
+    private record PeopleKey(YearMonth month, @Nullable Label label) {}
 
     /** The reports of a console. */
     public UsageReports(
@@ -66,11 +84,22 @@ public final class UsageReports {
         this.runs = runs;
         this.readings = readings;
         this.prices = prices;
+        downloads = new HoursDownloads(hours);
+        months = new MonthlySums(hours);
     }
 
     /** The GPU-hours behind the reports. */
     public GpuHours hours() {
         return hours;
+    }
+
+    HoursDownloads downloads() {
+        return downloads;
+    }
+
+    /** The memory of the pages that are being sent. */
+    MemoryBudget pages() {
+        return pages;
     }
 
     /** The prices behind the reports. */
@@ -88,110 +117,158 @@ public final class UsageReports {
         return runs.ended();
     }
 
-    /** The report of a period, by people, nodes, models, GPUs or the values of a label. Any other group stands for people. */
+    /**
+     * The report of a period, by people, nodes, models, GPUs or the values of a label. Any other group stands for people.
+     *
+     * @throws LimitException if the report is too large, or too many are being computed
+     */
     public UsageReport of(UsagePeriod period, String group) throws IOException {
-        if (group.isEmpty()) {
-            return of(period, UsageGroups.USER);
-        }
+        return of(period, group.isEmpty() ? UsageGroups.USER : group, UsageGroups.USER);
+    }
+
+    /** The same with another grouping for the case that no node has that label. */
+    public UsageReport of(UsagePeriod period, String group, String fallback) throws IOException {
+        ReportKey key = ReportKey.of(period, List.of(group, fallback));
+        // Fails here if the disk isn't responding, instead of waiting in the queue.
+        var _ = hours.months();
+        return period.isRecent()
+                ? recentWork.get(key, () -> compute(period, group, fallback))
+                : (UsageReport) monthWork.get(key, () -> compute(period, group, fallback));
+    }
+
+    private UsageReport compute(UsagePeriod period, String group, String fallback) throws IOException {
         prices.look();
         ClusterView view = views.get();
         // Before the sums: the last user of a node can arrive meanwhile.
-        Set<NodeId> loading = hours.loading(view);
-        UsageSums sums = period.isRecent()
-                ? sums(view, period, group, hours.of(period), recent(period))
-                : byMonths(view, period, group);
-        return UsageGroups.names(view, sums.labels()).contains(group)
-                ? UsageReport.of(view, period, group, sums, hours.missing(period, sums.marks(), view, loading), loading)
-                : of(period, UsageGroups.USER);
+        Inputs inputs = Inputs.of(view, hours, prices.days(), readings.get());
+        PeriodSums sums = new PeriodSums(period, hours.lastDay(period), group);
+        if (period.isRecent()) {
+            sums.add(recent(period, group, inputs));
+        } else {
+            addMonths(period, inputs, sums);
+        }
+        if (!UsageGroups.names(view, sums.labels()).contains(group)) {
+            return compute(period, fallback, UsageGroups.USER);
+        }
+        Set<NodeId> loading = inputs.loading();
+        return UsageReport.of(view, period, group, sums, hours.missing(period, sums.marks(), view, loading), loading);
     }
 
-    private UsageSums byMonths(ClusterView view, UsagePeriod period, String group) throws IOException {
-        List<UsagePeriod> months = period.months();
-        Instant start = readingsSince().orElse(period.to());
-        UsageSums sums = UsageSums.NONE;
-        for (UsagePeriod month : months) {
+    private void addMonths(UsagePeriod period, Inputs inputs, PeriodSums sums) throws IOException {
+        List<UsagePeriod> parts = period.months();
+        Instant start = inputs.readingsSince().orElse(period.to());
+        for (UsagePeriod month : parts) {
             // The invented past of simulated nodes is longer than their hours.
-            boolean isBeforeHours = hours.isOn() && months.size() > 1 && sums.first() == null;
-            if (!isBeforeHours || month.to().isAfter(start) || hours.has(YearMonth.from(month.first()))) {
-                sums = sums.then(ofMonth(view, month, group, isBeforeHours));
+            boolean isBeforeHours = hours.isOn() && parts.size() > 1 && sums.first() == null;
+            if (!isBeforeHours
+                    || month.to().isAfter(start)
+                    || inputs.months().contains(YearMonth.from(month.first()))) {
+                sums.add(months.of(month, isBeforeHours, inputs));
             }
         }
-        return sums;
     }
 
-    /** @param isBeforeHours whether the period has no hours before this month */
-    private UsageSums ofMonth(ClusterView view, UsagePeriod month, String group, boolean isBeforeHours)
-            throws IOException {
-        Optional<FormerMonth> former = hours.version(YearMonth.from(month.first()))
-                .map(file -> new FormerMonth(
-                        month, group, isBeforeHours, file, prices.days(), UsageGroups.fingerprint(view)));
-        Optional<UsageSums> known = former.map(formerSums::get).map(SoftReference::get);
-        if (known.isPresent()) {
-            return known.get();
-        }
-        PeriodHours found = former.isPresent() ? hours.of(month).withoutLoading() : hours.of(month);
-        EnergyQuestion question = new EnergyQuestion(
-                HistoryPeriod.of(month.from(), month.to(), HistoryPeriod.MOST_POINTS),
-                true,
-                found.nodesWithEnergy(month));
-        List<GpuEnergy> stored = former.isPresent() ? read(question) : energy(question);
-        LocalDate since = isBeforeHours && found.isEmpty() ? LocalDate.MAX : found.since();
-        UsageSums sums = sums(view, month, group, found, withoutSimulatedBefore(since, stored, view));
-        former.ifPresent(key -> formerSums.put(key, new SoftReference<>(sums)));
-        return sums;
-    }
-
-    private UsageSums sums(
-            ClusterView view, UsagePeriod period, String group, PeriodHours found, List<GpuEnergy> stored) {
-        Instant start = readingsSince().orElse(period.to());
+    /** The hours and the energy of a recent period count as those of its last day. */
+    private UsageSums recent(UsagePeriod period, String group, Inputs inputs) {
+        HoursTable table = HoursTable.of(hours.recent(period));
+        List<GpuEnergy> stored =
+                energy(HistoryPeriod.of(period.from(), period.to(), HistoryPeriod.MOST_POINTS)).stream()
+                        .map(gpu -> new GpuEnergy(gpu.node(), gpu.gpu(), period.last(), gpu.kilowattHours()))
+                        .toList();
+        Instant start = inputs.readingsSince().orElse(period.to());
         return UsageSums.of(
-                UsageGroups.of(group, view, found),
-                found,
-                hours.days(period, found),
-                EnergyShares.of(found, stored, day -> hours(later(start, period.startOf(day)), period.endOf(day))),
+                inputs.nodes(),
+                table,
+                () -> hours.recentDays(period),
+                EnergyShares.of(table, inputs.loading(), stored, day -> period.hoursOn(day, start)),
                 stored,
-                new EnergyCosts(prices.days(), period, hours::energyOn));
+                new EnergyCosts(inputs.prices(), period, hours::energyOn),
+                Set.of(group));
     }
 
-    /** The hours of a recent period are those of its last day. */
-    private List<GpuEnergy> recent(UsagePeriod period) {
-        return energy(HistoryPeriod.of(period.from(), period.to(), HistoryPeriod.MOST_POINTS)).stream()
-                .map(gpu -> new GpuEnergy(gpu.node(), gpu.gpu(), period.last(), gpu.kilowattHours()))
-                .toList();
+    /** Computes and stores the sums of finished months that lack them, so that no viewer has to wait. Blocks. */
+    void prepare() {
+        try {
+            YearMonth current = YearMonth.from(hours.published().date());
+            Set<YearMonth> finished = hours.months().headSet(current, false).descendingSet();
+            for (YearMonth month : finished) {
+                prepare(month);
+            }
+            if (hours.isOn()) {
+                months.retain(finished);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            LOG.log(System.Logger.Level.WARNING, "Can''t prepare the monthly sums of usage: {0}", e.toString());
+        }
     }
 
-    private static List<GpuEnergy> withoutSimulatedBefore(
-            @Nullable LocalDate day, List<GpuEnergy> all, ClusterView view) {
-        Set<NodeId> simulated = view.nodes().stream()
-                .filter(node -> node.state().simulated())
-                .map(NodeView::id)
-                .collect(Collectors.toSet());
-        return all.stream()
-                .filter(gpu -> day == null || !gpu.day().isBefore(day) || !simulated.contains(gpu.node()))
-                .toList();
+    private void prepare(YearMonth month) throws IOException {
+        try {
+            var _ = monthWork.get(
+                    month,
+                    () -> months.of(
+                            UsagePeriod.of(month),
+                            false,
+                            Inputs.of(views.get(), hours, prices.days(), readings.get())));
+        } catch (LimitException e) {
+            LOG.log(System.Logger.Level.DEBUG, "a request for this month gets the same refusal", e);
+        }
+    }
+
+    /** The GPU-hours of each user in a month, on all nodes or on those that had a label that day. */
+    public List<UsageLine> people(YearMonth month, @Nullable Label label) throws IOException {
+        if (!hours.months().contains(month)) {
+            return List.of();
+        }
+        return List.of((UsageLine[]) monthWork.get(new PeopleKey(month, label), () -> addUpPeople(month, label)));
+    }
+
+    private UsageLine[] addUpPeople(YearMonth month, @Nullable Label label) throws IOException {
+        record Sums(DoubleSummaryStatistics hours, DoubleSummaryStatistics idle) {}
+        Map<String, Sums> users = new HashMap<>();
+        hours.readDays(UsagePeriod.of(month), new HoursParser(), lines -> {
+            for (UserHours line : lines) {
+                if (!line.isMark() && (label == null || line.labels().contains(label))) {
+                    Sums sums = users.computeIfAbsent(
+                            line.user(), _ -> new Sums(new DoubleSummaryStatistics(), new DoubleSummaryStatistics()));
+                    sums.hours.accept(line.hours());
+                    sums.idle.accept(line.idle());
+                }
+            }
+            if (users.size() > PeriodSums.MAX_ROWS) {
+                throw PeriodSums.tooManyRows();
+            }
+        });
+        return users.entrySet().stream()
+                .map(user -> new UsageLine(
+                        user.getKey(),
+                        0,
+                        0,
+                        user.getValue().hours.getSum(),
+                        user.getValue().idle.getSum(),
+                        0,
+                        Cost.NONE,
+                        false))
+                .toArray(UsageLine[]::new);
     }
 
     /** The energy of each GPU, until the last full minute. */
     public List<GpuEnergy> energy(HistoryPeriod period) {
-        return energy(new EnergyQuestion(period, false, Set.of()));
-    }
-
-    private List<GpuEnergy> energy(EnergyQuestion question) {
         long minute = Duration.ofMinutes(1).toSeconds();
-        HistoryPeriod period = question.period;
         HistoryPeriod whole = new HistoryPeriod(period.start(), period.end() / minute * minute, period.step());
-        EnergyQuestion asked = new EnergyQuestion(whole, question.isByDay, question.others);
-        // The days of a month can have megabytes, and its end moves each minute.
-        energies.keySet()
-                .removeIf(former -> former.isByDay
-                        && asked.isByDay
-                        && former.period.start() == whole.start()
-                        && !former.equals(asked));
-        return energies.computeIfAbsent(asked, this::read);
-    }
-
-    private List<GpuEnergy> read(EnergyQuestion asked) {
-        return readings.get().energy(asked.period, node -> asked.isByDay && !asked.others.contains(node));
+        List<GpuEnergy> known =
+                Optional.ofNullable(energies.get(whole)).map(SoftReference::get).orElse(null);
+        try {
+            return known != null
+                    ? known
+                    : energyWork.get(whole, () -> {
+                        List<GpuEnergy> read = readings.get().energy(whole, _ -> false);
+                        energies.put(whole, new SoftReference<>(read));
+                        return read;
+                    });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The hosts that were idle for long in a period; none until they are found. */
@@ -202,14 +279,6 @@ public final class UsageReports {
     private IdleHosts findIdle(UsagePeriod period) {
         return IdleHosts.find(
                 views.get(), readings.get(), period, new EnergyCosts(prices.days(), period, hours::energyOn));
-    }
-
-    private static Instant later(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
-    }
-
-    private static double hours(Instant from, Instant to) {
-        return Math.max(0, Duration.between(from, to).toSeconds()) / SECONDS_PER_HOUR;
     }
 
     /** When this console has begun to store readings; empty if it has none. */

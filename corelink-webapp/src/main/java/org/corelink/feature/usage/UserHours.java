@@ -3,13 +3,10 @@ package org.corelink.feature.usage;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.corelink.files.CsvField;
 import org.corelink.gossip.NodeId;
 import org.corelink.node.label.Label;
-import org.corelink.node.usage.EnergyDays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,13 +34,14 @@ public record UserHours(
     public static final List<String> COLUMNS =
             List.of("date", "node", "host", "user", "gpuHours", "idleGpuHours", "labels", "complete", "kilowattHours");
 
-    static final String HEAD = String.join(",", COLUMNS) + "\n";
-
     private static final double MINUTES_PER_HOUR = 60;
     private static final double HUNDREDTHS = 100;
 
     /** CoreLink 0.02.0 has no labels and complete days only. */
     private static final int LEAST_FIELDS = 6;
+
+    /** Leaves room for releases that allow more labels. */
+    private static final int MAX_LABELS = 2 * Label.MAX_LABELS;
 
     private static final int LABELS = 6;
     private static final int COMPLETE = 7;
@@ -94,37 +92,6 @@ public record UserHours(
         return new UserHours(day, node, host, user, hours, idle, labels, isComplete, energy);
     }
 
-    /** The line of the same node and day for GPUs without a user. */
-    UserHours ofNobody(double energy) {
-        return new UserHours(day, node, host, EnergyDays.NOBODY, 0, 0, labels, isComplete, energy);
-    }
-
-    /** A line of CSV. */
-    String line() {
-        return String.join(",", fields()) + "\n";
-    }
-
-    /** The fields of its line, one for each of {@link #COLUMNS}. The labels are a line in a field. */
-    public List<String> fields() {
-        return List.of(
-                day.toString(),
-                CsvField.of(node.value()),
-                CsvField.of(host),
-                CsvField.of(user),
-                text(hours),
-                text(idle),
-                CsvField.of(labels.stream()
-                        .map(label -> CsvField.of(label.toString()))
-                        .collect(Collectors.joining(","))),
-                isComplete ? "yes" : "no",
-                kilowattHours == null ? "" : String.format(Locale.ROOT, "%.2f", kilowattHours));
-    }
-
-    /** A mark has no numbers, so that CoreLink 0.02.0 ignores it. */
-    private String text(double number) {
-        return isMark() ? "" : String.format(Locale.ROOT, "%.2f", number);
-    }
-
     /** Reads a line; empty if it is damaged. */
     static Optional<UserHours> parse(String line) {
         List<String> fields = CsvField.readLine(line);
@@ -149,9 +116,12 @@ public record UserHours(
         }
     }
 
-    private static List<Label> labels(String line) {
-        return line.isEmpty()
-                ? List.of()
-                : CsvField.readLine(line).stream().map(Label::parse).toList();
+    /** @throws IllegalArgumentException if the field is damaged */
+    static List<Label> labels(String field) {
+        List<String> labels = field.isEmpty() ? List.of() : CsvField.readLine(field);
+        if (labels.size() > MAX_LABELS) {
+            throw new IllegalArgumentException("more labels than a node can have");
+        }
+        return List.copyOf(labels.stream().map(Label::parse).toList());
     }
 }

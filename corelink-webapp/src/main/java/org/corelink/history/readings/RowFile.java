@@ -59,6 +59,16 @@ record RowFile(Path path) {
         }
     }
 
+    /** Whether it may have rows in that time. A file that cannot be read has none. */
+    boolean hasRows(long start, long end) {
+        try {
+            return places().stream().map(Place::member).anyMatch(member -> member.from() < end && member.to() >= start);
+        } catch (IOException e) {
+            report(e.toString());
+            return false;
+        }
+    }
+
     private List<Place> places(FileChannel file) throws IOException {
         List<Place> places = new ArrayList<>();
         long size = file.size();

@@ -1,8 +1,12 @@
 package org.corelink.history.readings;
 
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -24,6 +28,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.corelink.files.FileVersion;
 import org.corelink.gossip.NodeId;
 import org.corelink.history.MetricHistory.MetricSeries;
 import org.corelink.history.TrackedMetric;
@@ -37,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 @Impure
 public final class StoredReadings {
     private static final long SECONDS_PER_HOUR = 3_600;
+    private static final int COPIED_BYTES = 64 * 1024;
 
     /** Columns of a row per hour: the number of minutes, means and maxima. */
     private static final int HOUR_COLUMNS = 1 + 2 * RowColumns.KEYS.size();
@@ -107,6 +113,47 @@ public final class StoredReadings {
         if (!places.isEmpty()) {
             all.add(new StoredFile(
                     name + ReadingFiles.END, file.path(), places.getLast().end()));
+        }
+    }
+
+    /** Writes the complete bytes of a file. */
+    public static void copy(StoredFile file, OutputStream out) throws IOException {
+        try (InputStream in = Files.newInputStream(file.path())) {
+            long rest = file.bytes();
+            byte[] part = new byte[COPIED_BYTES];
+            while (rest > 0) {
+                int count = in.readNBytes(part, 0, (int) Math.min(rest, part.length));
+                if (count == 0) {
+                    throw new EOFException(file.path() + " has become shorter");
+                }
+                out.write(part, 0, count);
+                rest -= count;
+            }
+        }
+    }
+
+    /** A text that changes whenever the readings of a period do, so that results computed from them can be kept until then. */
+    public String version(HistoryPeriod period) {
+        files.lockToRead();
+        try {
+            List<RowFile> used = new ArrayList<>();
+            files.months().stream().filter(period::touches).map(files::hours).forEach(used::add);
+            List<RowFile> unsorted = new ArrayList<>(files.closed());
+            unsorted.add(files.now());
+            for (RowFile file : files.minutesIn(period.start(), period.end())) {
+                if (!unsorted.contains(file) || file.hasRows(period.start(), period.end())) {
+                    used.add(file);
+                }
+            }
+            StringBuilder version = new StringBuilder().append(past.end());
+            for (RowFile file : used) {
+                version.append(' ').append(file.path().getFileName()).append(FileVersion.of(file.path()));
+            }
+            return version.toString();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            files.lock().readLock().unlock();
         }
     }
 

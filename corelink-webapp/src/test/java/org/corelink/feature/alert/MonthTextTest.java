@@ -90,11 +90,11 @@ class MonthTextTest {
 
     private MonthText text(@Nullable Label label, boolean hasPeople) throws IOException {
         Channel channel = new Channel(Channel.Type.MAIL, List.of("head@lab.example"), Map.of("smtp", "localhost"));
-        String group = label == null ? MonthUsage.TEAM : label.name();
+        Report report = new Report(channel, label, hasPeople);
         return new MonthText(
-                new Report(channel, label, hasPeople),
-                MonthUsage.of(reports, MONTH, group, Instant.now()),
-                MonthUsage.of(reports, MONTH.minusMonths(1), group, Instant.now()));
+                report,
+                MonthUsage.of(reports, MONTH, report, Instant.now()),
+                MonthUsage.of(reports, MONTH.minusMonths(1), report, Instant.now()));
     }
 
     private UsagePage page(YearMonth month, String group) throws IOException {

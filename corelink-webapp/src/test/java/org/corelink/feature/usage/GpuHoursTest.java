@@ -2,19 +2,24 @@ package org.corelink.feature.usage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
+import org.corelink.feature.run.RunWatch;
 import org.corelink.gossip.MemberState;
+import org.corelink.history.readings.StoredReadings;
 import org.corelink.node.NodeState;
 import org.corelink.node.label.Label;
 import org.corelink.node.usage.HoursReading;
@@ -71,8 +76,18 @@ class GpuHoursTest {
         }
     }
 
+    private List<UserHours> download(String period) throws IOException {
+        ByteArrayOutputStream csv = new ByteArrayOutputStream();
+        new HoursDownloads(hours).of(period, UserHours.COLUMNS).rest().writeTo(csv);
+        return csv.toString(StandardCharsets.UTF_8)
+                .lines()
+                .skip(1)
+                .map(line -> UserHours.parse(line).orElseThrow())
+                .toList();
+    }
+
     private List<String> lines(String period) throws IOException {
-        return hours.of(period).orElseThrow().hours().stream()
+        return download(period).stream()
                 .map(line -> line.day().getDayOfMonth() + " " + line.host() + " " + line.user() + " "
                         + Math.round(line.hours()) + (line.isComplete() ? "" : " *"))
                 .toList();
@@ -102,7 +117,7 @@ class GpuHoursTest {
         hours = start(true);
         assertThat(hours.periods()).containsExactly("day", "week", "2026-12", "2026-11", "2026");
         assertThat(lines("2026")).containsExactly("30 =ws2 a,b 2", "1 =ws2 a,b 3", "2 =ws2 a,b 5 *");
-        assertThat(hours.of("../2026-12")).isEmpty();
+        assertThat(hours.periods()).doesNotContain("../2026-12");
     }
 
     @Test
@@ -140,7 +155,10 @@ class GpuHoursTest {
     }
 
     private List<MissingDays> missing() throws IOException {
-        return hours.of("2026-12").orElseThrow().missing();
+        EnergyPrices prices = new EnergyPrices(data, (_, value) -> value, () -> view, Optional.empty(), () -> now);
+        return new UsageReports(prices, () -> view, hours, new RunWatch(), () -> new StoredReadings(data))
+                .of(UsagePeriod.parse(Optional.of("2026-12"), Optional.empty(), Optional.empty(), now), "")
+                .missing();
     }
 
     private static MissingDays missing(String host, int first, int last) {
@@ -192,8 +210,7 @@ class GpuHoursTest {
             hours.look();
             former.add(hours.formerLabels());
         }
-        assertThat(hours.of("2026-12").orElseThrow().hours().stream()
-                        .map(line -> line.labels().toString()))
+        assertThat(download("2026-12").stream().map(line -> line.labels().toString()))
                 .containsExactly("[team=vision]", "[team=vision]", "[team=vision]", "[team=audio]");
         assertThat(former)
                 .containsExactly(
@@ -229,6 +246,6 @@ class GpuHoursTest {
         hours.save();
         assertThat(data.resolve("history")).doesNotExist();
         assertThat(hours.periods()).isEmpty();
-        assertThat(hours.of("2026-12")).isEmpty();
+        assertThat(download("2026-12")).isEmpty();
     }
 }

@@ -158,12 +158,14 @@ class UsagePageTest {
         Path file = Files.createDirectories(data.resolve("history/people")).resolve(month + ".csv");
         NodeId node = view.nodes().getFirst().id();
         List<Label> labels = List.of(new Label("room", month));
+        HoursCsv csv = new HoursCsv(UserHours.COLUMNS);
         return Files.writeString(
                 file,
                 Stream.of(days)
                         .map(day -> LocalDate.parse(month + "-" + day))
                         .map(day -> new UserHours(day, node, "ws1", "chen", 10, 0, labels, true, 2.0))
-                        .map(line -> line.ofNobody(1).line() + line.line())
+                        .map(line -> csv.line(new UserHours(line.day(), node, "ws1", "", 0, 0, labels, true, 1.0))
+                                + csv.line(line))
                         .collect(Collectors.joining()));
     }
 
@@ -190,7 +192,8 @@ class UsagePageTest {
         FileTime time = Files.getLastModifiedTime(store("2026-03", "30"));
         UsageReports reports = reports();
         assertThat(year(reports, "user").lines().getFirst().hours()).isEqualTo(10);
-        Path file = Files.setLastModifiedTime(store("2026-03", "30", "31"), time);
+        Path file = data.resolve("history/people/2026-03.csv");
+        Files.setLastModifiedTime(Files.writeString(file, Files.readString(file).replace("10.00", "20.00")), time);
         assertThat(year(reports, "user").lines().getFirst().hours()).isEqualTo(10);
         Files.setLastModifiedTime(file, FileTime.from(time.toInstant().plusSeconds(1)));
         assertThat(year(reports, "user").lines().getFirst().hours()).isEqualTo(20);

@@ -7,9 +7,12 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.PeopleTest;
@@ -28,13 +31,8 @@ class UsageReportTest {
     private static final UsagePeriod MONTH = UsagePeriod.parse(
             Optional.of("2026-12"), Optional.empty(), Optional.empty(), Instant.parse("2026-12-21T00:00:00Z"));
     private static final EnergyCosts FREE = new EnergyCosts(PriceDays.NONE, MONTH, (_, _) -> null);
-    private static final PeriodHours HOURS = new PeriodHours(
-            List.of(hours("a", "anna", 10, 2), hours("a", "ben", 10, 0), hours("b", "anna", 24, 24)),
-            List.of(),
-            Map.of(),
-            List.of(new MissingDays("b", DAY, DAY)),
-            DAY,
-            Set.of());
+    private static final HoursTable HOURS =
+            table(List.of(hours("a", "anna", 10, 2), hours("a", "ben", 10, 0), hours("b", "anna", 24, 24)));
     private static final List<GpuEnergy> ENERGY =
             List.of(energy("a", 10), energy("b", 1), energy("c", 0.5), energy("removed", 2));
 
@@ -53,19 +51,24 @@ class UsageReportTest {
         return new GpuEnergy(new NodeId(node), 0, DAY, kilowattHours);
     }
 
-    private static UsageReport by(String group) {
-        return report(HOURS, ENERGY, group);
+    private static HoursTable table(List<UserHours> lines) {
+        HoursTable table = new HoursTable();
+        lines.stream()
+                .collect(Collectors.groupingBy(UserHours::day, TreeMap::new, Collectors.toList()))
+                .values()
+                .forEach(table::addDay);
+        return table;
     }
 
-    private static UsageReport report(PeriodHours hours, List<GpuEnergy> stored, String group) {
-        UsageSums sums = UsageSums.of(
-                UsageGroups.of(group, VIEW, hours),
-                hours,
-                hours.hours(),
-                EnergyShares.of(hours, stored, _ -> DAY_HOURS),
-                stored,
-                FREE);
-        return UsageReport.of(VIEW, MONTH, group, sums, hours.missing(), hours.loading());
+    private static UsageReport by(String group) {
+        return report(HOURS, ENERGY, group, Set.of());
+    }
+
+    private static UsageReport report(HoursTable hours, List<GpuEnergy> stored, String group, Set<NodeId> loading) {
+        PeriodSums sums = new PeriodSums(MONTH, DAY, group);
+        EnergyShares energy = EnergyShares.of(hours, loading, stored, _ -> DAY_HOURS);
+        sums.add(UsageSums.of(VIEW.byId(), hours, Stream::empty, energy, stored, FREE, Set.of()));
+        return UsageReport.of(VIEW, MONTH, group, sums, List.of(new MissingDays("b", DAY, DAY)), loading);
     }
 
     private static List<String> lines(String group) {
@@ -102,15 +105,12 @@ class UsageReportTest {
     /** Anna's hours of the 18th and the 19th are known, but this console has readings of the 19th only. */
     @Test
     void energyOfADayIsDividedByTheHoursOfThatDay() {
-        PeriodHours hours = new PeriodHours(
-                List.of(hours("a", "anna", 24, 0), on(DAY.minusDays(1), "anna", 6), on(DAY.minusDays(1), "ben", 18)),
-                List.of(),
-                Map.of(),
-                List.of(),
-                null,
-                Set.of());
-        EnergyShares energy = EnergyShares.of(hours, List.of(energy("a", 10)), _ -> DAY_HOURS);
-        assertThat(energy.lines())
+        HoursTable hours = table(
+                List.of(hours("a", "anna", 24, 0), on(DAY.minusDays(1), "anna", 6), on(DAY.minusDays(1), "ben", 18)));
+        EnergyShares energy = EnergyShares.of(hours, Set.of(), List.of(energy("a", 10)), _ -> DAY_HOURS);
+        assertThat(energy.blocks().stream()
+                        .flatMap(block ->
+                                IntStream.range(0, block.users().length).mapToObj(i -> hours.line(block, i))))
                 .extracting(UserHours::user, UserHours::energy)
                 .containsExactly(tuple("anna", 10.0), tuple("", 0.0));
         assertThat(energy.isComplete()).isFalse();
@@ -119,9 +119,8 @@ class UsageReportTest {
     @Test
     void publishedEnergyAppliesInsteadOfStoredReadings() {
         UserHours anna = hours("a", "anna", 12, 0).withEnergy(6.0);
-        PeriodHours hours = new PeriodHours(
-                List.of(anna), List.of(anna.ofNobody(0.5)), Map.of(), List.of(), null, Set.of(new NodeId("b")));
-        UsageReport report = report(hours, List.of(energy("a", 1)), "user");
+        HoursTable hours = table(List.of(hours("a", "", 0, 0).withEnergy(0.5), anna));
+        UsageReport report = report(hours, List.of(energy("a", 1)), "user", Set.of(new NodeId("b")));
         assertThat(report.lines())
                 .extracting(UsageLine::name, UsageLine::kilowattHours)
                 .contains(tuple("anna", 6.0), tuple("", 0.5));
@@ -147,7 +146,8 @@ class UsageReportTest {
     void gpusOfUnknownUsersAreInALineOfEachGrouping() {
         ClusterView view = Views.view(1, team("a", "vision", "anna"), Views.node("open", 97, 80));
         for (String group : UsageGroups.names(view, Set.of())) {
-            UsageReport report = UsageReport.of(view, MONTH, group, UsageSums.NONE, List.of(), Set.of());
+            UsageReport report =
+                    UsageReport.of(view, MONTH, group, new PeriodSums(MONTH, DAY, group), List.of(), Set.of());
             assertThat(report.lines().stream().mapToInt(UsageLine::gpus).sum())
                     .as(group)
                     .isEqualTo(report.total().gpus())
