@@ -3,12 +3,14 @@ package org.corelink.files;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.RegularFile;
 import org.jspecify.annotations.Nullable;
 
 /** A private text file whose state survives a restart. One thread, which does not wait long for the disk when it writes. */
@@ -36,7 +38,7 @@ public final class StateFile {
         calls = new FileCalls(path);
     }
 
-    /** The stored text; empty if there is none. */
+    /** The stored text; empty if there is none. A file that is too large is set aside instead of being cut. */
     public String read() {
         try {
             return load();
@@ -48,7 +50,11 @@ public final class StateFile {
 
     /** The stored text, as {@link #read}, but leaves it to the caller to report a failure. The file stays where it is. */
     public String load() throws IOException {
-        return new String(PrivateFile.read(path, maxBytes).orElse(new byte[0]), StandardCharsets.UTF_8);
+        try {
+            return new String(RegularFile.read(path, maxBytes), StandardCharsets.UTF_8);
+        } catch (NoSuchFileException e) {
+            return "";
+        }
     }
 
     /** The stored text, which grants access: a file that another user can have written is set aside. Empty without a file. */

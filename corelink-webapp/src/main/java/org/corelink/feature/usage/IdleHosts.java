@@ -1,15 +1,15 @@
 package org.corelink.feature.usage;
 
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
+import org.corelink.gossip.NodeId;
 import org.corelink.history.readings.HistoryPeriod;
-import org.corelink.history.readings.StoredReadings;
 import org.corelink.history.readings.StoredReadings.GpuEnergy;
 
 /**
@@ -32,17 +32,12 @@ public record IdleHosts(List<String> names, double share, double kilowattHours, 
     /** @param share of the period in which the host was idle */
     record IdleHost(String name, double share, double kilowattHours, Cost cost) {}
 
-    /** Reads the course of each node with GPUs. */
-    static IdleHosts find(ClusterView view, StoredReadings readings, UsagePeriod period, EnergyCosts costs) {
-        HistoryPeriod asked = HistoryPeriod.byHours(period.from(), period.to());
-        Map<NodeView, IdleTime> times = new HashMap<>();
+    /** @param hours of each node with GPUs, for at least the period */
+    static IdleHosts find(ClusterView view, Map<NodeId, List<IdleHours>> hours, HistoryPeriod asked, EnergyCosts costs) {
+        Map<NodeView, IdleTime> times = new IdentityHashMap<>();
         for (NodeView node : view.nodes()) {
-            if (!node.state().gpus().isEmpty()) {
-                Map<Integer, Integer> memory = new HashMap<>();
-                node.state()
-                        .gpus()
-                        .forEach(gpu -> memory.put(gpu.index(), gpu.reading().memoryTotalMiB()));
-                times.put(node, IdleTime.of(readings.of(node.id(), asked), memory::get));
+            if (hours.containsKey(node.id())) {
+                times.put(node, IdleTime.of(asked, hours.get(node.id())));
             }
         }
         long first = times.values().stream().mapToLong(IdleTime::first).min().orElse(asked.end());

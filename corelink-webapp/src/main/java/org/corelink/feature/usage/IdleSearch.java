@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
@@ -24,8 +25,10 @@ final class IdleSearch {
     private static final long STEP = Duration.ofMinutes(10).toSeconds();
 
     private static final int MOST_PERIODS = 64;
+    private static final int MAX_PENDING = 4;
 
     private final Function<UsagePeriod, IdleHosts> search;
+    private final AtomicInteger pending = new AtomicInteger();
     private final ExecutorService thread = BlockingThreads.upTo(1, "idle-hosts");
     private final Map<UsagePeriod, CompletableFuture<IdleHosts>> found =
             Collections.synchronizedMap(new NewestMap<>(MOST_PERIODS));
@@ -37,12 +40,19 @@ final class IdleSearch {
     IdleHosts of(UsagePeriod period) {
         Instant start = rounded(period.from());
         Instant end = rounded(period.to());
-        return start.isBefore(end)
-                ? found.computeIfAbsent(new UsagePeriod(period.name(), start, end), this::begin)
+        UsagePeriod key = new UsagePeriod(period.name(), start, end);
+        // With a full queue, the page asks again at its next update.
+        return start.isBefore(end) && (pending.get() < MAX_PENDING || found.containsKey(key))
+                ? found.computeIfAbsent(key, this::begin)
                         .copy()
                         .completeOnTimeout(IdleHosts.NONE, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
                         .join()
                 : IdleHosts.NONE;
+    }
+
+    /** Runs a task on the thread of the searches, and waits for it. */
+    void run(Runnable task) {
+        CompletableFuture.runAsync(task, thread).join();
     }
 
     private static Instant rounded(Instant time) {
@@ -50,7 +60,8 @@ final class IdleSearch {
     }
 
     private CompletableFuture<IdleHosts> begin(UsagePeriod period) {
-        return CompletableFuture.supplyAsync(() -> search.apply(period), thread).exceptionally(problem -> {
+        pending.incrementAndGet();
+        return CompletableFuture.supplyAsync(() -> search.apply(period), thread).whenComplete((_, _) -> pending.decrementAndGet()).exceptionally(problem -> {
             LOG.log(System.Logger.Level.WARNING, "the idle hosts of " + period.inWords() + " are unknown", problem);
             return IdleHosts.NONE;
         });

@@ -29,6 +29,7 @@ import org.corelink.gossip.NodeId;
 import org.corelink.shared.Impure;
 import org.corelink.shared.NewestMap;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.RegularFile;
 import org.jspecify.annotations.Nullable;
 
 /** The stored GPU-hours: a file for each month, such as {@code history/people/2026-12.csv}. Any thread reads, and one thread writes. */
@@ -89,7 +90,7 @@ final class MonthFiles {
         if (version.equals(FileVersion.MISSING)) {
             return new Month(month, MonthFile.missing(path(month)), null, published, parser);
         }
-        FileChannel file = FileChannel.open(path(month));
+        FileChannel file = FileChannel.open(RegularFile.require(path(month)));
         try {
             if (version.equals(version(month))) {
                 return new Month(month, index(month, version, file), file, published, parser);

@@ -27,6 +27,7 @@ final class PeopleJson {
         Long memory = person.memoryMiB();
         json.text("user", person.name())
                 .number("gpuCount", person.gpus())
+                .number("guessedGpuCount", person.guessedGpus())
                 .number("memoryUsedBytes", memory == null ? null : (Long) (memory * BYTES_PER_MIB));
         UserUsage usage = person.usage();
         if (usage != null) {

@@ -66,6 +66,11 @@ public class RunPage {
         return user;
     }
 
+    /** Whether the user is only a guess. */
+    public boolean isUserGuessed() {
+        return status != null && status.run().isUserGuessed();
+    }
+
     public String getProgram() {
         return program;
     }
@@ -123,7 +128,7 @@ public class RunPage {
 
     /** Commands that end it, for its user, while it stands still. */
     public List<String> getCommands() {
-        return isOwn && status().isStalled()
+        return isOwn && !status().run().isUserGuessed() && status().isStalled()
                 ? RunEnd.commands(status().run()).stream().limit(MOST_COMMANDS).toList()
                 : List.of();
     }

@@ -17,6 +17,7 @@ final class RunsJson {
 
     private static void run(JsonFields json, RunStatus status) {
         json.text("user", status.run().user())
+                .flag("userGuessed", status.run().isUserGuessed())
                 .text("program", status.run().program())
                 .text("start", status.run().start())
                 .number("utilizationPercent", status.run().utilization())

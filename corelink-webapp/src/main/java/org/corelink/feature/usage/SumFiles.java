@@ -14,6 +14,7 @@ import org.corelink.files.FileVersion;
 import org.corelink.files.WriteLog;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.RegularFile;
 
 /**
  * Stores results that were computed from a month, such as {@code history/people/sums/2026-11.bin}. They are only a cache: a file that is
@@ -47,7 +48,7 @@ final class SumFiles {
                 return Optional.empty();
             }
             byte[] bytes = new byte[(int) size];
-            try (var in = Files.newInputStream(path(month))) {
+            try (var in = RegularFile.open(path(month))) {
                 int end = in.readNBytes(bytes, 0, bytes.length) - Integer.BYTES;
                 boolean isValid = end >= 0 && ByteBuffer.wrap(bytes).getInt(end) == checksum(bytes, end);
                 return isValid ? Optional.of(new SumsReader(bytes)) : Optional.empty();

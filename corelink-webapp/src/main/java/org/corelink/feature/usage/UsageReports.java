@@ -62,6 +62,9 @@ public final class UsageReports {
 
     private final IdleSearch idleHosts = new IdleSearch(this::findIdle);
 
+    /** Used by the thread of {@link #idleHosts}. */
+    private final IdleMonths idleMonths;
+
     /** @param period its name, or its times if it has none. A named period ends now, so equal requests have different times */
     private record ReportKey(String period, List<String> groups) {
         static ReportKey of(UsagePeriod period, List<String> groups) {
@@ -86,6 +89,7 @@ public final class UsageReports {
         this.prices = prices;
         downloads = new HoursDownloads(hours);
         months = new MonthlySums(hours);
+        idleMonths = new IdleMonths(hours.files().folder().resolveSibling("idle"));
     }
 
     /** The GPU-hours behind the reports. */
@@ -129,8 +133,7 @@ public final class UsageReports {
     /** The same with another grouping for the case that no node has that label. */
     public UsageReport of(UsagePeriod period, String group, String fallback) throws IOException {
         ReportKey key = ReportKey.of(period, List.of(group, fallback));
-        // Fails here if the disk isn't responding, instead of waiting in the queue.
-        var _ = hours.months();
+        readings.get().requireDisk();
         return period.isRecent()
                 ? recentWork.get(key, () -> compute(period, group, fallback))
                 : (UsageReport) monthWork.get(key, () -> compute(period, group, fallback));
@@ -197,8 +200,17 @@ public final class UsageReports {
             if (hours.isOn()) {
                 months.retain(finished);
             }
+            idleHosts.run(this::prepareIdle);
         } catch (IOException | UncheckedIOException e) {
             LOG.log(System.Logger.Level.WARNING, "Can''t prepare the monthly sums of usage: {0}", e.toString());
+        }
+    }
+
+    private void prepareIdle() {
+        try {
+            idleMonths.prepare(views.get(), readings.get(), hours.published().date());
+        } catch (IOException | UncheckedIOException | LimitException e) {
+            LOG.log(System.Logger.Level.WARNING, "Can''t prepare the idle times of nodes: {0}", e.toString());
         }
     }
 
@@ -277,8 +289,13 @@ public final class UsageReports {
     }
 
     private IdleHosts findIdle(UsagePeriod period) {
+        ClusterView view = views.get();
+        HistoryPeriod asked = HistoryPeriod.byHours(period.from(), period.to());
         return IdleHosts.find(
-                views.get(), readings.get(), period, new EnergyCosts(prices.days(), period, hours::energyOn));
+                view,
+                idleMonths.of(view, readings.get(), asked, hours.published().date()),
+                asked,
+                new EnergyCosts(prices.days(), period, hours::energyOn));
     }
 
     /** When this console has begun to store readings; empty if it has none. */

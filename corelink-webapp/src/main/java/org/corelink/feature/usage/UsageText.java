@@ -1,6 +1,8 @@
 package org.corelink.feature.usage;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,18 +60,21 @@ record UsageText(UsageLog log, HostTime written, int damaged) {
 
     /** Reads a log. Lines that are damaged are ignored. */
     static UsageText read(String text, HostTime time) {
-        List<String> lines = text.lines().toList();
-        List<Entry> entries =
-                lines.stream().flatMap(line -> Entry.parse(line).stream()).toList();
-        Matcher now = NOW.matcher(lines.isEmpty() ? "" : lines.getFirst());
+        // A large file takes several times its size as a list of lines, or with a copy of the user in each entry.
+        Map<String, String> users = new HashMap<>();
+        List<Entry> entries = text.lines()
+                .flatMap(line -> Entry.parse(line).stream())
+                .map(entry -> new Entry(entry.hour, users.computeIfAbsent(entry.user, user -> user), entry.time))
+                .toList();
+        Matcher now = NOW.matcher(text.lines().findFirst().orElse(""));
         boolean isDated = now.matches();
         HostTime written = isDated ? timeOf(now) : time;
-        OptionalLong since = hour(SINCE, lines);
-        OptionalLong metered = hour(METERED, lines);
+        OptionalLong since = hour(SINCE, text);
+        OptionalLong metered = hour(METERED, text);
         long heads = Stream.of(isDated, since.isPresent(), metered.isPresent())
                 .filter(isThere -> isThere)
                 .count();
-        int damaged = (int) (lines.size() - entries.size() - heads);
+        int damaged = (int) (text.lines().count() - entries.size() - heads);
         if (since.isPresent()) {
             UsageLog log = new UsageLog(since.getAsLong(), metered.orElse(written.hour() + 1));
             return new UsageText(filled(log, 0, entries, written), written, damaged);
@@ -83,8 +88,8 @@ record UsageText(UsageLog log, HostTime written, int damaged) {
         return new UsageText(filled(log, start, entries, written), written, damaged);
     }
 
-    private static OptionalLong hour(Pattern form, List<String> lines) {
-        return lines.stream()
+    private static OptionalLong hour(Pattern form, String text) {
+        return text.lines()
                 .map(form::matcher)
                 .filter(Matcher::matches)
                 .mapToLong(line -> Long.parseLong(line.group(1)))

@@ -5,13 +5,18 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.corelink.files.LimitException;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a node, or of the cluster, by periods of the same length: mean and greatest value of each. Not thread-safe. */
 final class Buckets {
     private static final int COLUMNS = RowColumns.KEYS.size();
 
+    /** Three times what a node with 16 GPUs needs for the longest history. */
+    private static final int MAX_BUCKETS = 100_000;
+
     private final long step;
+    private int size;
 
     /** By GPU, and start of the period. */
     private final Map<Integer, Map<Long, Bucket>> buckets = new TreeMap<>();
@@ -35,7 +40,30 @@ final class Buckets {
 
     private Bucket bucket(int gpu, long time) {
         return buckets.computeIfAbsent(gpu, _ -> new HashMap<>())
-                .computeIfAbsent(Math.floorDiv(time, step) * step, _ -> new Bucket());
+                .computeIfAbsent(Math.floorDiv(time, step) * step, _ -> newBucket());
+    }
+
+    private Bucket newBucket() {
+        checkSize(++size);
+        return new Bucket();
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** @throws LimitException if that many buckets would take too much memory */
+    static void checkSize(int buckets) {
+        if (buckets > MAX_BUCKETS) {
+            throw tooLarge(MAX_BUCKETS, "combinations of a GPU and a time");
+        }
+    }
+
+    static LimitException tooLarge(int limit, String what) {
+        return LimitException.tooLarge(
+                "The stored metrics exceed the limit of %,d %s. Choose a shorter period, or look for a damaged file in"
+                        + " history/ in the data directory",
+                limit, what);
     }
 
     /** The GPUs, with {@link RowBuffer#NO_GPU} for the node or the cluster. */

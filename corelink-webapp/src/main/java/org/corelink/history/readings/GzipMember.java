@@ -34,6 +34,11 @@ record GzipMember(
     /** At least as long as every head. */
     static final int MAX_HEAD_BYTES = 1_024;
 
+    /** Limit of a member, compressed or not. A month of a node with 16 GPUs has less than 2 MiB. A larger member counts as damaged. */
+    static final int MAX_BYTES = 16 << 20;
+
+    static final String TOO_LARGE = "a block of rows exceeds the limit of " + (MAX_BYTES >> 20) + " MiB";
+
     /** Magic number, method "deflate", and the flag of the extra field. */
     private static final int MAGIC = 0x04088b1f;
 
@@ -154,6 +159,9 @@ record GzipMember(
         in.position(fixed);
         int version = in.get();
         int length = in.getInt();
+        if (length < GZIP_HEAD_BYTES + PART_HEAD_BYTES + part + TRAILER_BYTES) {
+            return null;
+        }
         long from = in.getLong();
         long to = in.getLong();
         String node = new String(bytes, in.position(), end - in.position(), StandardCharsets.UTF_8);
@@ -175,6 +183,9 @@ record GzipMember(
         if (compressed <= 0 || size < 0 || size > (long) compressed * MAX_RATIO) {
             throw new DataFormatException("impossible size");
         }
+        if (size > MAX_BYTES) {
+            throw new DataFormatException(TOO_LARGE);
+        }
         byte[] content = new byte[size];
         Inflater inflater = new Inflater(true);
         try {
@@ -191,9 +202,9 @@ record GzipMember(
         }
     }
 
-    /** Whether it may have rows of that time and node. */
-    boolean mayContain(String wanted, long start, long end) {
-        return (node.isEmpty() || node.equals(wanted)) && from < end && to >= start;
+    /** Whether it may have rows of that time. */
+    boolean overlaps(long start, long end) {
+        return from < end && to >= start;
     }
 
     /** Whether it has the first line of the file instead of rows. */

@@ -79,6 +79,10 @@ final class RowBuffer {
         length += digits;
     }
 
+    int length() {
+        return length;
+    }
+
     boolean isEmpty() {
         return length == 0;
     }

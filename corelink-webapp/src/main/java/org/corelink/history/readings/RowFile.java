@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.DataFormatException;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.RegularFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,9 @@ record RowFile(Path path) {
 
     /** So much is read at once in search of the next member behind damaged bytes. */
     private static final int SEARCH_BYTES = 64 * 1024;
+
+    /** A month of 254 nodes has 8,000 members until they are joined. */
+    static final int MAX_MEMBERS = 50_000;
 
     /** Damaged files that are in the log already. */
     private static final Set<Path> REPORTED = ConcurrentHashMap.newKeySet();
@@ -52,7 +56,7 @@ record RowFile(Path path) {
      * @throws IOException if the file cannot be read, or a newer release has written it in another format
      */
     List<Place> places() throws IOException {
-        try (FileChannel file = FileChannel.open(path)) {
+        try (FileChannel file = FileChannel.open(RegularFile.require(path))) {
             return places(file);
         } catch (NoSuchFileException e) {
             return List.of();
@@ -62,7 +66,7 @@ record RowFile(Path path) {
     /** Whether it may have rows in that time. A file that cannot be read has none. */
     boolean hasRows(long start, long end) {
         try {
-            return places().stream().map(Place::member).anyMatch(member -> member.from() < end && member.to() >= start);
+            return places().stream().map(Place::member).anyMatch(member -> member.overlaps(start, end));
         } catch (IOException e) {
             report(e.toString());
             return false;
@@ -77,6 +81,9 @@ record RowFile(Path path) {
             if (place.member().version() != GzipMember.VERSION) {
                 throw new IOException(path + " has the format of a newer release (version "
                         + place.member().version() + "). Install that release, or move the file away.");
+            }
+            if (places.size() >= MAX_MEMBERS) {
+                throw new IOException(path + " has more than " + MAX_MEMBERS + " blocks of rows, which is the limit. Move the file away.");
             }
             places.add(place);
             place = placeAt(file, place.end());
@@ -120,7 +127,7 @@ record RowFile(Path path) {
         if (places.isEmpty()) {
             return;
         }
-        try (FileChannel file = FileChannel.open(path)) {
+        try (FileChannel file = FileChannel.open(RegularFile.require(path))) {
             for (Place place : places) {
                 byte[] rows = rows(file, place);
                 if (rows != null) {
@@ -131,6 +138,10 @@ record RowFile(Path path) {
     }
 
     private byte @Nullable [] rows(FileChannel file, Place place) throws IOException {
+        if (place.member().length() > GzipMember.MAX_BYTES) {
+            report(GzipMember.TOO_LARGE);
+            return null;
+        }
         try {
             return GzipMember.content(bytes(file, place.start(), place.member().length()));
         } catch (DataFormatException e) {
@@ -159,7 +170,7 @@ record RowFile(Path path) {
     void append(String head, List<byte[]> members) throws IOException {
         boolean isNew = !Files.exists(path);
         try (FileChannel file = FileChannel.open(
-                path,
+                RegularFile.requireOrMissing(path),
                 Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE),
                 PrivateFile.OWNER_ONLY)) {
             if (isNew) {
@@ -189,7 +200,7 @@ record RowFile(Path path) {
 
     /** A channel is closed if its thread is interrupted, as at the end of the console. */
     private void cut(long end) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+        try (RandomAccessFile file = new RandomAccessFile(RegularFile.requireOrMissing(path).toFile(), "rw")) {
             file.setLength(end);
         }
     }

@@ -23,7 +23,13 @@ final class StoredEnergy {
     private static final long SECONDS_PER_HOUR = 3_600;
     private static final double WATT_MINUTES_PER_KILOWATT_HOUR = 60_000;
 
+    /** More than two months of 254 nodes with 16 GPUs. */
+    private static final int MAX_GPU_DAYS = 300_000;
+
+    private static final int MAX_NODES = 10_000;
+
     private final HistoryPeriod period;
+    private int size;
 
     /** Nodes of which each day is wanted. */
     private final Predicate<NodeId> byDay;
@@ -113,7 +119,16 @@ final class StoredEnergy {
     }
 
     private void add(String node, GpuDay gpu, double sum) {
-        wattMinutes.computeIfAbsent(node, _ -> new HashMap<>()).merge(gpu, sum, Double::sum);
+        Map<GpuDay, Double> gpus = wattMinutes.computeIfAbsent(node, _ -> new HashMap<>());
+        int before = gpus.size();
+        gpus.merge(gpu, sum, Double::sum);
+        size += gpus.size() - before;
+        if (size > MAX_GPU_DAYS) {
+            throw Buckets.tooLarge(MAX_GPU_DAYS, "GPU-days");
+        }
+        if (wattMinutes.size() > MAX_NODES) {
+            throw Buckets.tooLarge(MAX_NODES, "nodes");
+        }
     }
 
     /** A node as it is written in rows. */

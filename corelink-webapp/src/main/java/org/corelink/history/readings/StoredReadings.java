@@ -6,14 +6,15 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -22,9 +23,8 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -35,17 +35,17 @@ import org.corelink.history.TrackedMetric;
 import org.corelink.history.readings.Buckets.Bucket;
 import org.corelink.history.readings.RowFile.Place;
 import org.corelink.shared.Impure;
+import org.corelink.shared.RegularFile;
 import org.corelink.simulation.SimulatedPast;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link ReadingStore} has written. Any thread. */
 @Impure
 public final class StoredReadings {
-    private static final long SECONDS_PER_HOUR = 3_600;
-    private static final int COPIED_BYTES = 64 * 1024;
+    /** Different GPU numbers in the history of one node. */
+    public static final int MAX_GPUS = 32;
 
-    /** Columns of a row per hour: the number of minutes, means and maxima. */
-    private static final int HOUR_COLUMNS = 1 + 2 * RowColumns.KEYS.size();
+    private static final int COPIED_BYTES = 64 * 1024;
 
     private final ReadingFiles files;
     private final SimulatedPast past;
@@ -91,6 +91,11 @@ public final class StoredReadings {
      */
     public record StoredFile(String name, Path path, long bytes) {}
 
+    /** Fails if the disk isn't responding, so that a caller need not wait in a queue for it. */
+    public void requireDisk() throws IOException {
+        files.calls().requireAnswer();
+    }
+
     /** All files, the newest minutes first. */
     public List<StoredFile> files() {
         try {
@@ -118,7 +123,7 @@ public final class StoredReadings {
 
     /** Writes the complete bytes of a file. */
     public static void copy(StoredFile file, OutputStream out) throws IOException {
-        try (InputStream in = Files.newInputStream(file.path())) {
+        try (InputStream in = RegularFile.open(file.path())) {
             long rest = file.bytes();
             byte[] part = new byte[COPIED_BYTES];
             while (rest > 0) {
@@ -186,8 +191,21 @@ public final class StoredReadings {
     }
 
     public PeriodHistory of(NodeId id, HistoryPeriod period) {
-        Buckets buckets = buckets(written(id), period);
+        return history(id, buckets(written(id), period), period);
+    }
+
+    /** Passes the history of each node to a consumer. Faster than asking for each, because what they share is read once. */
+    public void forEach(Collection<NodeId> ids, HistoryPeriod period, BiConsumer<NodeId, PeriodHistory> consumer) {
+        Map<String, NodeId> nodes = new HashMap<>();
+        ids.forEach(id -> nodes.put(written(id), id));
+        read(nodes.keySet(), period, (node, buckets) -> consumer.accept(nodes.get(node), history(nodes.get(node), buckets, period)));
+    }
+
+    private PeriodHistory history(NodeId id, Buckets buckets, HistoryPeriod period) {
         new PastRows(past, period).add(id, buckets);
+        if (buckets.gpus().tailSet(RowBuffer.NO_GPU, false).size() > MAX_GPUS) {
+            throw Buckets.tooLarge(MAX_GPUS, "GPUs for a node");
+        }
         NavigableMap<Integer, List<MetricSeries>> gpus = new TreeMap<>();
         buckets.gpus()
                 .tailSet(RowBuffer.NO_GPU, false)
@@ -249,12 +267,13 @@ public final class StoredReadings {
     private static <T> List<MetricSeries> series(
             Buckets buckets, int gpu, List<TrackedMetric<T>> metrics, HistoryPeriod period) {
         List<MetricSeries> series = new ArrayList<>();
+        Bucket[] steps = new Bucket[period.count()];
+        Arrays.setAll(steps, i -> buckets.at(gpu, period.start() + i * period.step()));
         for (TrackedMetric<T> metric : metrics) {
             int column = RowColumns.KEYS.indexOf(metric.key());
             List<@Nullable Integer> means = new ArrayList<>(period.count());
             List<@Nullable Integer> maxima = new ArrayList<>(period.count());
-            for (int i = 0; i < period.count(); i++) {
-                Bucket bucket = buckets.at(gpu, period.start() + i * period.step());
+            for (Bucket bucket : steps) {
                 means.add(bucket == null ? null : known(bucket.mean(column)));
                 maxima.add(bucket == null ? null : known(bucket.greatest(column)));
             }
@@ -270,78 +289,19 @@ public final class StoredReadings {
 
     /** The rows of a node, as it is written in them; empty for the cluster. */
     private Buckets buckets(String node, HistoryPeriod period) {
-        Buckets buckets = new Buckets(period.step());
-        read(
-                period,
-                node,
-                new Rows(HOUR_COLUMNS, row -> {
-                    if (row.node().equals(node)) {
-                        buckets.addHour(row);
-                    }
-                }),
-                new Rows(RowColumns.KEYS.size(), row -> {
-                    if (row.node().equals(node)) {
-                        buckets.addMinute(row);
-                    }
-                }));
-        return buckets;
+        List<Buckets> found = new ArrayList<>();
+        read(Set.of(node), period, (_, buckets) -> found.add(buckets));
+        return found.getFirst();
     }
 
-    /**
-     * Uses rows.
-     *
-     * @param columns number of values that it needs; the others are not read
-     */
-    private record Rows(int columns, Consumer<RowCursor> consumer) {}
-
-    /** Passes all rows of the period, and perhaps rows of other nodes. No time is in both kinds of rows. */
-    private void read(HistoryPeriod period, String node, Rows hours, Rows minutes) {
+    private void read(Set<String> nodes, HistoryPeriod period, BiConsumer<String, Buckets> consumer) {
         files.lockToRead();
         try {
-            Set<LocalDate> days = new HashSet<>(files.days());
-            long end =
-                    readHours(period, node, time -> period.isHourly() || !days.contains(ReadingFiles.day(time)), hours);
-            long start = period.isHourly() ? Math.max(end, period.start()) : period.start();
-            for (RowFile file : files.minutesIn(start, period.end())) {
-                read(file, node, period, time -> time >= start, minutes);
-            }
+            new PeriodReader(files, period, nodes).read(consumer);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
             files.lock().readLock().unlock();
-        }
-    }
-
-    /** Returns the end of the last hour that is stored. */
-    private long readHours(HistoryPeriod period, String node, LongPredicate wanted, Rows rows) throws IOException {
-        long end = Long.MIN_VALUE;
-        for (YearMonth month : files.months()) {
-            if (period.touches(month)) {
-                end = Math.max(end, read(files.hours(month), node, period, wanted, rows));
-            }
-        }
-        return end == Long.MIN_VALUE ? end : end + SECONDS_PER_HOUR;
-    }
-
-    /** Returns the time of the last row in the file. A file that cannot be read has none. */
-    private static long read(RowFile file, String node, HistoryPeriod period, LongPredicate wanted, Rows rows) {
-        try {
-            List<Place> places = file.places();
-            List<Place> chosen = places.stream()
-                    .filter(place -> place.member().mayContain(node, period.start(), period.end()))
-                    .toList();
-            file.read(chosen, bytes -> {
-                RowCursor row = new RowCursor(bytes, rows.columns());
-                while (row.next()) {
-                    if (period.contains(row.time()) && wanted.test(row.time())) {
-                        rows.consumer().accept(row);
-                    }
-                }
-            });
-            return places.stream().mapToLong(place -> place.member().to()).max().orElse(Long.MIN_VALUE);
-        } catch (IOException e) {
-            file.report(e.toString());
-            return Long.MIN_VALUE;
         }
     }
 }

@@ -33,6 +33,9 @@ record Upkeep(ReadingFiles files, long maxBytes, Set<RowFile> finished) {
     /** Of compression: 7 % more bytes than by default, in less than half of the time. */
     private static final int LEVEL = 4;
 
+    /** An hour of 254 nodes with 16 GPUs has about 16 MiB. */
+    private static final int MAX_HOUR_BYTES = 40 << 20;
+
     private static final long SECONDS_PER_HOUR = 3_600;
     private static final Period MINUTES_KEPT = Period.ofDays(31);
     /** Until then, each day has members of its own, so that the energy of up to a month is known without reading rows. */
@@ -83,7 +86,10 @@ record Upkeep(ReadingFiles files, long maxBytes, Set<RowFile> finished) {
     /** Moves the rows of an hour to the files of their days: several, if the clock was changed. */
     private void sortIntoDays(RowFile closed) throws IOException {
         Map<LocalDate, Map<String, RowBuffer>> days = new TreeMap<>();
+        long[] size = {0};
         closed.read(closed.places(), bytes -> {
+            size[0] += bytes.length;
+            requireRoom(closed, size[0], MAX_HOUR_BYTES);
             RowCursor row = new RowCursor(bytes, 0);
             while (row.next()) {
                 row.copyTo(days.computeIfAbsent(ReadingFiles.day(row.time()), _ -> new LinkedHashMap<>())
@@ -102,6 +108,13 @@ record Upkeep(ReadingFiles files, long maxBytes, Set<RowFile> finished) {
             }
             Files.delete(closed.path());
         });
+    }
+
+    private static void requireRoom(RowFile file, long bytes, int limit) throws IOException {
+        if (bytes > limit) {
+            throw new IOException(file.path() + " has more than " + (limit >> 20)
+                    + " MiB of rows that belong together, which is the limit. Move the file away");
+        }
     }
 
     /** The rows of the nodes that a file does not have for that time yet, compressed. */
@@ -194,7 +207,10 @@ record Upkeep(ReadingFiles files, long maxBytes, Set<RowFile> finished) {
                 RowBuffer all = new RowBuffer();
                 GzipMember first = node.getValue().getFirst().member();
                 GzipMember last = node.getValue().getLast().member();
-                file.read(node.getValue(), bytes -> all.add(first.from(), last.to(), bytes));
+                file.read(node.getValue(), bytes -> {
+                    requireRoom(file, all.length() + bytes.length, GzipMember.MAX_BYTES);
+                    all.add(first.from(), last.to(), bytes);
+                });
                 if (!all.isEmpty()) {
                     next.add(GzipMember.write(node.getKey(), all, LEVEL, head.equals(RowColumns.HOURS_HEAD)));
                     rows.accept(node.getKey(), all.toBytes());

@@ -44,7 +44,7 @@ class IdleTimeTest {
         for (List<MetricSeries> gpu : gpus) {
             byIndex.put(byIndex.size(), gpu);
         }
-        return IdleTime.of(new PeriodHistory(HOURS, List.of(), byIndex), _ -> TOTAL_MIB);
+        return IdleTime.of(HOURS, List.of(IdleHours.of(new PeriodHistory(HOURS, List.of(), byIndex), _ -> TOTAL_MIB)));
     }
 
     @Test
