@@ -1,11 +1,7 @@
 package org.corelink.node.kubernetes;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.corelink.shared.JsonFactories;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -13,40 +9,74 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
 
-/** Reads the file in which the kubelet keeps the devices of its pods. */
+/** Parses the file in which the kubelet records the devices of its pods. */
 final class DeviceCheckpoint {
     private DeviceCheckpoint() {}
 
     /**
-     * The ids of devices by the id of their pod.
+     * The devices of one container and resource.
      *
-     * @param text of {@code kubelet_internal_checkpoint}
-     * @throws IllegalArgumentException if it is no JSON
+     * @param pod its UID
+     * @param resource such as {@code nvidia.com/gpu}
+     * @param devices IDs, which the device plugin chooses
      */
-    static Map<String, Set<String>> parse(String text) {
-        Map<String, Set<String>> devices = new HashMap<>();
+    record Entry(String pod, String resource, List<String> devices) {}
+
+    /**
+     * The entries of {@code kubelet_internal_checkpoint}.
+     *
+     * @throws IllegalArgumentException if the text is empty, damaged or in another format
+     */
+    static List<Entry> parse(String text) {
         try (JsonParser json = JsonFactories.PLAIN.createParser(ObjectReadContext.empty(), text)) {
-            String pod = null;
-            List<String> ids = List.of();
+            List<Entry> entries = null;
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-                if (token == JsonToken.PROPERTY_NAME && json.currentName().equals("PodUID")) {
-                    pod = json.nextStringValue();
-                } else if (token == JsonToken.PROPERTY_NAME
-                        && json.currentName().equals("DeviceIDs")) {
-                    ids = strings(json);
-                } else if (token == JsonToken.END_OBJECT && pod != null) {
-                    devices.computeIfAbsent(pod, _ -> new HashSet<>()).addAll(ids);
-                    pod = null;
-                    ids = List.of();
+                if (token == JsonToken.PROPERTY_NAME && json.currentName().equals("PodDeviceEntries")) {
+                    entries = entries(json);
                 }
             }
+            if (entries == null) {
+                throw new IllegalArgumentException("it has no PodDeviceEntries");
+            }
+            return entries;
         } catch (JacksonException e) {
-            throw new IllegalArgumentException(e.getOriginalMessage(), e);
+            throw new IllegalArgumentException("it isn't valid JSON", e);
         }
-        return devices;
     }
 
-    /** All texts of the next value: a list before Kubernetes 1.20, later a list for each NUMA node. */
+    private static List<Entry> entries(JsonParser json) {
+        List<Entry> entries = new ArrayList<>();
+        if (json.nextToken() == JsonToken.START_ARRAY) {
+            while (json.nextToken() == JsonToken.START_OBJECT) {
+                entries.add(entry(json));
+            }
+        }
+        if (!json.hasToken(JsonToken.END_ARRAY) && !(json.hasToken(JsonToken.VALUE_NULL) && json.streamReadContext().inObject())) {
+            throw new IllegalArgumentException("PodDeviceEntries isn't a list of objects");
+        }
+        return entries;
+    }
+
+    private static Entry entry(JsonParser json) {
+        List<String> pod = List.of();
+        List<String> resource = List.of();
+        List<String> devices = List.of();
+        for (String name = json.nextName(); name != null; name = json.nextName()) {
+            List<String> value = strings(json);
+            switch (name) {
+                case "PodUID" -> pod = value;
+                case "ResourceName" -> resource = value;
+                case "DeviceIDs" -> devices = value;
+                default -> {}
+            }
+        }
+        if (pod.size() != 1 || resource.size() != 1) {
+            throw new IllegalArgumentException("an entry has no PodUID or ResourceName");
+        }
+        return new Entry(pod.getFirst(), resource.getFirst(), devices);
+    }
+
+    /** All strings in the next value. Device IDs are a list before Kubernetes 1.20, and later a list per NUMA node. */
     private static List<String> strings(JsonParser json) {
         List<String> strings = new ArrayList<>();
         int depth = 0;

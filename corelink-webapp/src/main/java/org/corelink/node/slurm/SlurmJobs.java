@@ -1,152 +1,178 @@
 package org.corelink.node.slurm;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.corelink.files.ForeignFile;
+import org.corelink.exec.ProgramRunner;
+import org.corelink.exec.RootProcesses;
+import org.corelink.exec.RootProcesses.Daemon;
 import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
+import org.corelink.node.reservation.AllocationSource;
+import org.corelink.node.reservation.Allocations;
 import org.corelink.node.reservation.Reservation;
+import org.corelink.node.slurm.SlurmProcesses.LocalJob;
 import org.corelink.shared.Impure;
 
-/** Finds the GPUs that Slurm has allocated on this node. It reads the processes of the jobs, and sends nothing to Slurm. One thread. */
+/**
+ * Finds the GPUs that Slurm has allocated on this node. The node shows which jobs are running, and the controller says which GPUs they hold.
+ * Without the controller, a batch script's environment does. If neither does, all GPUs are unknown.
+ *
+ * <p>Device cgroups are no help: version 1 doesn't list what it denies, and version 2 uses a BPF program.
+ */
 @Impure
-public final class SlurmJobs implements Supplier<List<Reservation>> {
-    private static final System.Logger LOG = System.getLogger(SlurmJobs.class.getName());
+public final class SlurmJobs implements AllocationSource {
+    private static final String NODE_DAEMON = "slurmd";
 
-    /** Where the configuration of Slurm may be: the second is a copy that slurmctld has sent. */
-    private static final List<String> CONFIGURATIONS =
-            List.of("etc/slurm", "run/slurm/conf", "usr/local/etc", "opt/slurm/etc");
-
-    private static final Pattern INCLUDE = Pattern.compile("(?im)^\\h*+include\\h++(\\S++)");
-    /** The name of an included file can have it, as {@code %c}. */
-    private static final Pattern CLUSTER = Pattern.compile("(?im)^\\h*+clustername\\h*+=\\h*+(\\S++)");
-
-    private static final int MOST_INCLUSIONS = 4;
+    /** An end that is closer than this could pass before the next read, while the job keeps running. */
+    private static final Duration MIN_TIME_LEFT = Duration.ofSeconds(20);
 
     private final Path root;
+    private final Map<String, String> environment;
+    private final ProgramRunner runner;
+    private final InstantSource clock;
+    private final RootProcesses daemons;
     private final SlurmProcesses processes;
-    private final DeviceNodes devices;
-    private final Supplier<List<Gpu>> gpus;
-    private boolean isUnknown;
+    private ControllerCache controller = new ControllerCache();
 
     /**
-     * The jobs of the host with this root folder, which is {@code /} outside tests.
+     * The jobs of the host with this root directory, which is {@code /} outside tests.
      *
-     * @param gpus the newest reading of the GPUs of this node
+     * @param environment of this process
      */
-    public SlurmJobs(Path root, Supplier<List<Gpu>> gpus) {
+    public SlurmJobs(Path root, Map<String, String> environment, ProgramRunner runner, InstantSource clock) {
         this.root = root;
+        this.environment = environment;
+        this.runner = runner;
+        this.clock = clock;
+        this.daemons = new RootProcesses(root.resolve("proc"), NODE_DAEMON + "|" + SlurmProcesses.STEP_DAEMON);
         this.processes = new SlurmProcesses(root);
-        this.devices = new DeviceNodes(root);
-        this.gpus = gpus;
     }
 
-    /** The jobs that have at least one GPU, by id. GPUs that a job may have follow them. */
     @Override
-    public List<Reservation> get() {
-        try {
-            List<StepProcess> found = processes.withGpus();
-            List<Reservation> jobs = found.isEmpty() ? List.of() : reservations(found);
-            isUnknown = false;
-            return jobs;
-        } catch (UncheckedIOException e) {
-            if (!isUnknown) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "The GPUs that Slurm has allocated are unknown ({0}), so no GPU of this node is free. To read"
-                            + " the processes of jobs, CoreLink needs the capability CAP_SYS_PTRACE: see \"Slurm\" in"
-                            + " the manual.",
-                        e.getMessage());
-            }
-            isUnknown = true;
-            return Reservation.unknown(gpus.get().stream().map(Gpu::index).toList(), "jobs of Slurm");
-        }
+    public String scheduler() {
+        return "Slurm";
     }
 
-    private List<Reservation> reservations(List<StepProcess> found) {
-        List<Gpu> all = gpus.get();
-        SortedMap<String, Gpu> byFile = devices.byFile(all);
-        String gres = configuration("gres.conf");
-        String slurm = configuration("slurm.conf");
-        Map<String, List<StepProcess>> jobs =
-                found.stream().collect(Collectors.groupingBy(StepProcess::job, TreeMap::new, Collectors.toList()));
-        List<Reservation> reservations = new ArrayList<>();
-        List<String> unclear = new ArrayList<>();
-        jobs.forEach((id, job) -> {
-            Set<Integer> numbers =
-                    job.stream().flatMap(process -> process.gpus().stream()).collect(Collectors.toSet());
-            GresConf.parse(gres, slurm, job.getFirst().node())
-                    .indexes(numbers, byFile)
-                    .ifPresentOrElse(indexes -> reservations.add(reservation(job, indexes)), () -> unclear.add(id));
-        });
-        if (!unclear.isEmpty()) {
-            Set<Integer> rest = all.stream().map(Gpu::index).collect(Collectors.toCollection(TreeSet::new));
-            reservations.forEach(job -> job.gpus().forEach(rest::remove));
-            reservations.addAll(Reservation.unknown(rest, "perhaps job " + String.join(", ", unclear)));
-        }
-        return reservations;
-    }
-
-    private static Reservation reservation(List<StepProcess> job, Set<Integer> gpus) {
-        Long end = job.stream()
-                .map(StepProcess::endSeconds)
-                .filter(Objects::nonNull)
-                .max(Long::compare)
-                .orElse(null);
-        StepProcess first = job.getFirst();
-        return new Reservation(
-                List.copyOf(gpus),
-                first.user(),
-                end == null ? null : Instant.ofEpochSecond(end),
-                "job " + first.job(),
-                null,
-                true);
-    }
-
-    private String configuration(String name) {
-        return CONFIGURATIONS.stream()
-                .map(root::resolve)
-                .filter(folder -> Files.exists(folder.resolve(name)))
+    @Override
+    public Allocations read(List<Gpu> gpus, boolean skipCache) throws IOException, InterruptedException {
+        List<Daemon> running = daemons.scan();
+        Map<String, LocalJob> local = processes.jobs(running);
+        Daemon slurmd = running.stream()
+                .filter(daemon -> daemon.name().equals(NODE_DAEMON))
                 .findFirst()
-                .map(folder -> read(folder, name, MOST_INCLUSIONS))
-                .orElse("");
+                .orElse(null);
+        // Allocations outlive a restart of slurmd.
+        if (slurmd == null && local.isEmpty() && (controller.jobs().isEmpty() || controller.failure().isPresent())) {
+            controller = new ControllerCache();
+            return Allocations.NO_SCHEDULER;
+        }
+        if (gpus.isEmpty()) {
+            return new Allocations(true, List.of(), List.of(), List.of());
+        }
+        SlurmInstallation slurm = SlurmInstallation.find(root, environment, slurmd);
+        controller.update(new SlurmCommands(slurm, runner), local, skipCache, clock.instant());
+        Findings findings = new Findings(slurm, gpus);
+        controller.jobs().values().forEach(findings::add);
+        // Otherwise the known jobs hold all GPUs that are in use, which proves that the others hold none.
+        if (controller.failure().isPresent() || controller.hasUnexplainedGpus()) {
+            local.forEach((id, job) -> {
+                if (!controller.jobs().containsKey(id)) {
+                    findings.addFromEnvironment(id, job);
+                }
+            });
+        }
+        return findings.result();
     }
 
-    /**
-     * The text of a file, and of the files that it includes.
-     *
-     * @throws UncheckedIOException if one of them cannot be read
-     */
-    private String read(Path folder, String name, int inclusions) {
-        // An absolute name is below the root folder too.
-        Path file = name.startsWith("/") ? root.resolve(name.substring(1)) : folder.resolve(name);
-        String text;
-        try {
-            text = ForeignFile.read(file).orElse("");
-        } catch (IOException e) {
-            throw new UncheckedIOException(file + ": " + e.getMessage(), e);
+    /** The result of one read. */
+    private final class Findings {
+        private final SlurmInstallation slurm;
+        private final List<Integer> all;
+        private final SortedMap<String, Gpu> byFile;
+        private final Map<String, GresConf> gresByNode = new HashMap<>();
+        private final List<Reservation> identified = new ArrayList<>();
+        private final List<Reservation> unknown = new ArrayList<>();
+        private final List<String> warnings = new ArrayList<>();
+
+        Findings(SlurmInstallation slurm, List<Gpu> gpus) {
+            this.slurm = slurm;
+            this.all = gpus.stream().map(Gpu::index).toList();
+            this.byFile = new DeviceNodes(root).byFile(gpus);
         }
-        Matcher cluster = CLUSTER.matcher(text);
-        String clusterName = cluster.find() ? cluster.group(1) : "";
-        return inclusions == 0
-                ? text
-                : INCLUDE.matcher(text)
-                        .replaceAll(line -> Matcher.quoteReplacement(
-                                read(folder, line.group(1).replace("%c", clusterName), inclusions - 1)));
+
+        void add(SlurmJob job) {
+            Set<Integer> numbers = job.gpus();
+            if (numbers == null) {
+                addUnknown(job.name(), "scontrol doesn't list its GPUs on node " + job.node());
+            } else if (!numbers.isEmpty()) {
+                try {
+                    gres(job.node())
+                            .indexes(numbers, byFile)
+                            .ifPresentOrElse(
+                                    indexes -> identified.add(reservation(job, indexes)),
+                                    () -> addUnknown(job.name(), "gres.conf doesn't show which GPUs Slurm numbers " + numbers));
+                } catch (IOException e) {
+                    addUnknown(job.name(), e.getMessage());
+                }
+            }
+        }
+
+        private GresConf gres(String node) throws IOException {
+            if (!gresByNode.containsKey(node)) {
+                gresByNode.put(node, slurm.gres(node));
+            }
+            return gresByNode.get(node);
+        }
+
+        private Reservation reservation(SlurmJob job, Set<Integer> indexes) {
+            Instant end = Optional.ofNullable(job.end())
+                    .filter(clock.instant().plus(MIN_TIME_LEFT)::isBefore)
+                    .orElse(null);
+            return new Reservation(List.copyOf(indexes), job.user(), end, "job " + job.name(), null, true);
+        }
+
+        void addFromEnvironment(String id, LocalJob job) {
+            String cause = controller.failure().orElse("scontrol doesn't show the job");
+            try {
+                processes
+                        .fromEnvironment(id, job)
+                        .ifPresentOrElse(
+                                this::add,
+                                () -> addUnknown(id, cause + ", and no batch script's environment lists them"));
+            } catch (IOException e) {
+                addUnknown(id, cause + ", and its environment can't be read: " + e);
+            }
+        }
+
+        private void addUnknown(String job, String cause) {
+            String purpose = "Slurm job " + job + ": GPUs not identified";
+            unknown.addAll(Reservation.unknown(
+                    all, purpose.length() > Reservation.MAX_PURPOSE ? "Slurm job: GPUs not identified" : purpose));
+            warnings.add("Can't identify the GPUs of Slurm job " + job + " (" + cause + "). No GPU on this node counts"
+                    + " as free while it runs. See \"Slurm\" in the manual.");
+        }
+
+        Allocations result() {
+            if (controller.hasUnexplainedGpus() && unknown.isEmpty()) {
+                unknown.addAll(Reservation.unknown(all, "Slurm: GPUs held by an unlisted job"));
+                warnings.add("Slurm has allocated more GPUs on this node than the jobs it lists hold, so no GPU counts as"
+                        + " free. Likely cause: PrivateData=jobs hides other users' jobs. Run CoreLink as root.");
+            }
+            controller
+                    .failure()
+                    .ifPresent(cause -> warnings.add("Can't query Slurm's controller (" + cause + "). Until that works,"
+                            + " only new batch jobs can be identified. See \"Slurm\" in the manual."));
+            return new Allocations(true, identified, unknown, warnings);
+        }
     }
 }

@@ -1,116 +1,134 @@
 package org.corelink.node.slurm;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.corelink.exec.KernelFiles;
 import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessAccount;
-import org.corelink.shared.Impure;
+import org.corelink.exec.RootProcesses.Daemon;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the processes that Slurm has started on this host, in the cgroups of its jobs. Their children are ignored, because users
- * choose the environment of those.
- */
-@Impure
+/** Finds the jobs that have processes on this node. Jobs can't hide from this: it uses Slurm's cgroups and step daemons. */
 final class SlurmProcesses {
-    /** Cgroups of steps, in version 1 and 2. Since Slurm 26.05, version 2 names a job by a code of 14 characters. */
-    private static final List<String> STEPS = List.of(
-            "sys/fs/cgroup/freezer/slurm*/uid_*/job_*/step_*",
-            "sys/fs/cgroup/system.slice/*slurmstepd.scope/{job_*,s?????????????}/step_*");
+    static final String STEP_DAEMON = "slurmstepd";
 
-    /** The processes of a step. */
-    private static final List<String> TASKS =
-            List.of("cgroup.procs", "task_*/cgroup.procs", "user/task_*/cgroup.procs");
+    /** Cgroups of jobs, in version 1 and 2. Since Slurm 26.05, version 2 names a job by a code of 14 characters. */
+    private static final List<String> JOBS = List.of(
+            "sys/fs/cgroup/freezer/slurm*/uid_*/job_*",
+            "sys/fs/cgroup/system.slice/*slurmstepd.scope/{job_*,s?????????????}");
 
-    /** The processes of Slurm that start those. Users cannot add any here. */
-    private static final List<String> STARTERS = List.of("../cgroup.procs", "slurm/cgroup.procs");
+    /** Below a job: the cgroups of its step daemons. Users can't add processes to them. */
+    private static final List<String> DAEMONS = List.of(".", "step_*/slurm");
+
+    /** Below a step: the cgroups of the user's processes. */
+    private static final List<String> TASKS = List.of(".", "task_*", "user/task_*");
+
+    /** These steps have one process, which gets all of the job's GPUs on this node. */
+    private static final List<String> WHOLE_JOB_STEPS = List.of("step_batch", "step_interactive");
+
+    private static final Pattern TITLE = Pattern.compile("slurmstepd: \\[([0-9A-Za-z]{1,14})[^0-9A-Za-z]");
 
     private final Path root;
-    private final Path proc;
+
+    /**
+     * A job with processes on this node.
+     *
+     * @param daemons process IDs of its step daemons
+     * @param cgroup null if Slurm uses none, or if it isn't visible, as in a container
+     */
+    record LocalJob(Set<String> daemons, @Nullable Path cgroup) {}
 
     /** Reads under {@code root}, which is {@code /} outside tests. */
     SlurmProcesses(Path root) {
         this.root = root;
-        proc = root.resolve("proc");
+    }
+
+    /** The jobs by ID, given the running daemons of Slurm. */
+    Map<String, LocalJob> jobs(List<Daemon> daemons) throws IOException {
+        Map<String, LocalJob> jobs = new TreeMap<>();
+        Set<String> inCgroups = new HashSet<>();
+        for (Path cgroup : find(root, JOBS)) {
+            Set<String> own = processes(find(cgroup, DAEMONS));
+            if (!own.isEmpty() || hasTasks(cgroup)) {
+                jobs.put(String.valueOf(cgroup.getFileName()).replace("job_", ""), new LocalJob(own, cgroup));
+                inCgroups.addAll(own);
+            }
+        }
+        for (Daemon daemon : daemons) {
+            if (daemon.name().equals(STEP_DAEMON) && !inCgroups.contains(daemon.pid())) {
+                Matcher title = TITLE.matcher(String.join(" ", daemon.arguments()));
+                if (title.lookingAt()) {
+                    jobs.computeIfAbsent(title.group(1), _ -> new LocalJob(new HashSet<>(), null))
+                            .daemons()
+                            .add(daemon.pid());
+                }
+            }
+        }
+        return jobs;
+    }
+
+    private static boolean hasTasks(Path job) throws IOException {
+        for (Path step : KernelFiles.directories(job, "step_*")) {
+            if (!processes(find(step, TASKS)).isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
-     * The processes with GPUs.
-     *
-     * @throws UncheckedIOException if this process may not read the environment of others
+     * What the environment of a job's batch script says; empty if it has none here, or if that is no evidence. The script's children are
+     * ignored, because users choose their environment.
      */
-    List<StepProcess> withGpus() {
-        return STEPS.stream()
-                .flatMap(steps -> find(root, steps))
-                .flatMap(this::started)
-                .filter(StepProcess::hasGpus)
-                .toList();
-    }
-
-    private Stream<StepProcess> started(Path step) {
-        Set<String> starters = STARTERS.stream()
-                .flatMap(list -> read(step.resolve(list)).lines())
-                .collect(Collectors.toSet());
-        return TASKS.stream()
-                .flatMap(lists -> find(step, lists))
-                .flatMap(list -> read(list).lines())
-                .map(proc::resolve)
-                .filter(process -> starters.contains(ProcFiles.parentIn(read(process.resolve("stat")))))
-                // The other processes of the step need not be read then.
-                .limit(StepProcess.isOnlyOne(name(step)) ? 1 : Long.MAX_VALUE)
-                .flatMap(process -> Stream.ofNullable(ofStep(step, process)));
-    }
-
-    private static @Nullable StepProcess ofStep(Path step, Path process) {
-        String environment = read(process.resolve("environ"));
-        String user = ProcessAccount.of(process);
-        return user == null ? null : StepProcess.of(name(step.getParent()), name(step), user, environment);
-    }
-
-    private static String name(Path cgroup) {
-        return String.valueOf(cgroup.getFileName());
-    }
-
-    /** Files and folders that match a pattern of several levels. */
-    private static Stream<Path> find(Path folder, String pattern) {
-        String[] levels = pattern.split("/", 2);
-        Stream<Path> found = list(folder, levels[0]).stream();
-        return levels.length == 1 ? found : found.flatMap(next -> find(next, levels[1]));
-    }
-
-    private static List<Path> list(Path folder, String pattern) {
-        if (!pattern.contains("*")) {
-            return List.of(folder.resolve(pattern));
+    Optional<SlurmJob> fromEnvironment(String id, LocalJob job) throws IOException {
+        Path cgroup = job.cgroup();
+        for (Path step : cgroup == null ? List.<Path>of() : find(cgroup, WHOLE_JOB_STEPS)) {
+            for (String pid : processes(find(step, TASKS))) {
+                Path process = root.resolve("proc").resolve(pid);
+                if (job.daemons().contains(ProcFiles.parentIn(KernelFiles.read(process.resolve("stat"))))) {
+                    String environment = KernelFiles.read(process.resolve("environ"));
+                    return Optional.ofNullable(ProcessAccount.of(process))
+                            .flatMap(user -> BatchEnvironment.parse(id, user, environment));
+                }
+            }
         }
-        List<Path> found = new ArrayList<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, pattern)) {
-            entries.forEach(found::add);
-        } catch (IOException | DirectoryIteratorException e) {
-            // A host without Slurm, or the job has just ended.
-            return List.of();
-        }
-        return found;
+        return Optional.empty();
     }
 
-    private static String read(Path file) {
-        try {
-            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
-        } catch (AccessDeniedException e) {
-            throw new UncheckedIOException(e);
-        } catch (IOException e) {
-            // The process has just ended.
-            return "";
+    private static Set<String> processes(List<Path> cgroups) throws IOException {
+        Set<String> pids = new HashSet<>();
+        for (Path cgroup : cgroups) {
+            KernelFiles.read(cgroup.resolve("cgroup.procs")).lines().forEach(pids::add);
         }
+        return pids;
+    }
+
+    /** The directories that match globs of several levels. Levels without a wildcard aren't checked. */
+    private static List<Path> find(Path directory, List<String> globs) throws IOException {
+        List<Path> all = new ArrayList<>();
+        for (String glob : globs) {
+            List<Path> found = List.of(directory);
+            for (String level : glob.split("/", -1)) {
+                List<Path> next = new ArrayList<>();
+                for (Path parent : found) {
+                    next.addAll(
+                            level.contains("*")
+                                    ? KernelFiles.directories(parent, level)
+                                    : List.of(parent.resolve(level)));
+                }
+                found = next;
+            }
+            all.addAll(found);
+        }
+        return all;
     }
 }

@@ -35,7 +35,7 @@ class ReservationServiceTest {
         ReservationService service = new ReservationService(
                 self.id(),
                 data,
-                new AllocationWatch(List.of(), () -> {}),
+                new AllocationWatch(List.of(), List::of, () -> {}),
                 user -> ROLES.getOrDefault(user, Set.of()),
                 audit::add,
                 () -> view,

@@ -29,6 +29,13 @@ final class FakeSlurmHost {
         return this;
     }
 
+    /** Adds a process of root, as a process list shows it. */
+    FakeSlurmHost daemon(int pid, String name, String... arguments) throws IOException {
+        return write("proc/" + pid + "/comm", name + "\n")
+                .write("proc/" + pid + "/status", "Uid:\t0\t0\t0\t0\n")
+                .write("proc/" + pid + "/cmdline", String.join("\0", arguments) + "\0");
+    }
+
     /** Removes a cgroup and everything in it. */
     void remove(String cgroup) throws IOException {
         try (var all = Files.walk(root.resolve(cgroup))) {

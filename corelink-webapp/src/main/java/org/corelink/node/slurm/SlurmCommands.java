@@ -1,0 +1,100 @@
+package org.corelink.node.slurm;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.corelink.exec.Command;
+import org.corelink.exec.ProcFiles;
+import org.corelink.exec.ProgramResult;
+import org.corelink.exec.ProgramRunner;
+import org.corelink.node.slurm.ScontrolOutput.NodeUsage;
+import org.corelink.shared.PrintableText;
+
+/** Runs {@code scontrol} and {@code squeue}. Each method throws an IOException with the cause if it gets no usable response. */
+record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(4);
+    private static final Pattern JOB_ID = Pattern.compile("[0-9]{1,10}");
+    private static final Pattern NODE_NAME = Pattern.compile("\\w[\\w.-]{0,254}");
+    private static final int NOT_FOUND = 127;
+    private static final int MAX_ERROR_LENGTH = 200;
+
+    /** Slurm's name of this node, which can differ from the hostname. Doesn't contact the controller. */
+    String nodeName() throws IOException, InterruptedException {
+        String name = slurm.nodeName();
+        if (name == null) {
+            name = output("scontrol", "show", "aliases").split("\\s", 2)[0];
+        }
+        if (name.isEmpty()) {
+            // A dynamic node isn't in slurm.conf.
+            name = ProcFiles.read(slurm.root().resolve("proc/sys/kernel/hostname"))
+                    .split("[.\\s]", 2)[0];
+        }
+        if (!NODE_NAME.matcher(name).matches()) {
+            throw new IOException("Slurm's name of this node is unknown");
+        }
+        return name;
+    }
+
+    NodeUsage usage(String node) throws IOException, InterruptedException {
+        return ScontrolOutput.node(output("scontrol", "--all", "--details", "show", "node", node));
+    }
+
+    /** A job's allocation on a node; empty if it isn't running, or if PrivateData hides it from this user. */
+    Optional<SlurmJob> job(String id, String node) throws IOException, InterruptedException {
+        if (!JOB_ID.matcher(id).matches()) {
+            return Optional.empty();
+        }
+        ProgramResult result = run("scontrol", "--all", "--details", "show", "job", id);
+        if (result instanceof ProgramResult.Ended ended
+                && ended.exitCode() != 0
+                && (ended.errors().contains("Invalid job id") || ended.output().contains("not found"))) {
+            return Optional.empty();
+        }
+        return ScontrolOutput.job(output("scontrol", result), id, node);
+    }
+
+    /** The IDs of the jobs on a node. The controller sends its whole queue for this, so use it sparingly. */
+    List<String> jobIds(String node) throws IOException, InterruptedException {
+        return output("squeue", "--all", "--noheader", "--format=%A", "--states=R,S,ST,CF", "--nodelist=" + node)
+                .lines()
+                .map(String::strip)
+                .toList();
+    }
+
+    private String output(String... command) throws IOException, InterruptedException {
+        return output(command[0], run(command));
+    }
+
+    private static String output(String program, ProgramResult result) throws IOException {
+        if (result.isSuccess()) {
+            return result.text();
+        }
+        throw new IOException(
+                switch (result) {
+                    case ProgramResult.Ended ended when ended.exitCode() == NOT_FOUND && ended.errors().startsWith("env:") ->
+                        program + " isn't installed";
+                    case ProgramResult.Ended ended ->
+                        program + " exited with code " + ended.exitCode() + ": " + lastLine(ended.output() + ended.errors());
+                    case ProgramResult.TimedOut _ -> program + " timed out after " + TIMEOUT.toSeconds() + " s";
+                    default -> result.failure();
+                });
+    }
+
+    private static String lastLine(String text) {
+        String stripped = text.strip();
+        return PrintableText.clean(stripped.substring(stripped.lastIndexOf('\n') + 1), MAX_ERROR_LENGTH);
+    }
+
+    /** The environment is cleared, because variables such as SQUEUE_USERS would filter the output. */
+    private ProgramResult run(String... command) throws InterruptedException {
+        List<String> argv = new ArrayList<>(List.of("env", "-i", "PATH=" + slurm.searchPath(), "SLURM_TIME_FORMAT=%s"));
+        if (slurm.slurmConf() != null) {
+            argv.add("SLURM_CONF=" + slurm.slurmConf());
+        }
+        argv.addAll(List.of(command));
+        return runner.run(new Command(argv, TIMEOUT));
+    }
+}
