@@ -189,7 +189,9 @@ public final class AllocationWatch implements AutoCloseable {
             next.allocations().warnings().stream()
                     .filter(warning -> !before.warnings().contains(warning))
                     .forEach(this::warn);
-            if (hasHung || !next.allocations().equals(before) || (previous == null && !next.gpus().isEmpty())) {
+            if (hasHung
+                    || !next.allocations().equals(before)
+                    || (previous == null && !next.gpus().isEmpty())) {
                 onChange.run();
             }
         }
@@ -210,7 +212,8 @@ public final class AllocationWatch implements AutoCloseable {
         }
 
         private Result failed(List<Gpu> all, List<String> warnings) {
-            List<Reservation> unknown = Reservation.unknown(indexes(all), source.scheduler() + ": can't read allocations");
+            List<Reservation> unknown =
+                    Reservation.unknown(indexes(all), source.scheduler() + ": can't read allocations");
             return new Result(new Allocations(true, List.of(), unknown, warnings), indexes(all));
         }
 

@@ -59,7 +59,9 @@ class AllocationWatchTest {
     private AllocationWatch watch(Duration timeout) {
         return new AllocationWatch(
                 List.of(slurm, kubernetes),
-                () -> IntStream.range(0, gpuCount.get()).mapToObj(FixedGpus::card).toList(),
+                () -> IntStream.range(0, gpuCount.get())
+                        .mapToObj(FixedGpus::card)
+                        .toList(),
                 changes::release,
                 timeout,
                 nanos::get);

@@ -51,7 +51,9 @@ final class DeviceCheckpoint {
                 entries.add(entry(json));
             }
         }
-        if (!json.hasToken(JsonToken.END_ARRAY) && !(json.hasToken(JsonToken.VALUE_NULL) && json.streamReadContext().inObject())) {
+        if (!json.hasToken(JsonToken.END_ARRAY)
+                && !(json.hasToken(JsonToken.VALUE_NULL)
+                        && json.streamReadContext().inObject())) {
             throw new IllegalArgumentException("PodDeviceEntries isn't a list of objects");
         }
         return entries;

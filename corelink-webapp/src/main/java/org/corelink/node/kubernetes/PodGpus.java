@@ -163,7 +163,8 @@ public final class PodGpus implements AllocationSource {
         }
 
         private boolean isStarting(String uid) throws IOException {
-            Duration age = Duration.between(Files.getLastModifiedTime(checkpoint).toInstant(), clock.instant());
+            Duration age =
+                    Duration.between(Files.getLastModifiedTime(checkpoint).toInstant(), clock.instant());
             return !seenRunning.contains(uid) && age.abs().compareTo(POD_START) < 0 && !hasDirectory(uid);
         }
 
@@ -212,8 +213,8 @@ public final class PodGpus implements AllocationSource {
             addUnknown(
                     gpus,
                     "Kubernetes: can't read allocations",
-                    "The GPUs of Kubernetes pods are unknown, so no GPU on this node counts as free. " + checkpoint + " "
-                            + problem + ".");
+                    "The GPUs of Kubernetes pods are unknown, so no GPU on this node counts as free. " + checkpoint
+                            + " " + problem + ".");
         }
 
         private void addUnknown(List<Gpu> candidates, String purpose, String warning) {

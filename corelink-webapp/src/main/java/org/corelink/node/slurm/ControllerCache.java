@@ -77,8 +77,8 @@ final class ControllerCache {
             // A requeued job can have other GPUs than before.
             jobs = new TreeMap<>(jobs);
             jobs.entrySet()
-                    .removeIf(job -> started.contains(job.getKey())
-                            && !job.getValue().isCpuOnly());
+                    .removeIf(job ->
+                            started.contains(job.getKey()) && !job.getValue().isCpuOnly());
         }
     }
 
@@ -114,7 +114,8 @@ final class ControllerCache {
                 }
             } else {
                 commands.job(id, name)
-                        .or(() -> Optional.ofNullable(known).filter(_ -> isLocal).map(SlurmJob::released))
+                        .or(() ->
+                                Optional.ofNullable(known).filter(_ -> isLocal).map(SlurmJob::released))
                         .ifPresent(job -> found.put(id, job));
             }
         }
@@ -129,8 +130,8 @@ final class ControllerCache {
         }
         // Jobs that hold nothing here, such as one that has shrunk, need no further requests.
         found.entrySet()
-                .removeIf(job -> !lastLocal.containsKey(job.getKey())
-                        && job.getValue().units() == 0);
+                .removeIf(job ->
+                        !lastLocal.containsKey(job.getKey()) && job.getValue().units() == 0);
         jobs = found;
         usage = used;
     }

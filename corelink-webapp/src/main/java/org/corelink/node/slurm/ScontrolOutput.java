@@ -27,7 +27,8 @@ final class ScontrolOutput {
     private static final Pattern STATE = Pattern.compile("(?md)^ {3}JobState=(\\w++)");
     private static final Pattern NO_LIMIT = Pattern.compile("(?md)^ {3}RunTime=\\S++ TimeLimit=UNLIMITED");
     private static final Pattern END = Pattern.compile("(?md)^ {3}StartTime=\\S++ EndTime=(\\d{1,11})\\b");
-    private static final Pattern NODES = Pattern.compile("(?md)^ {5}Nodes=(\\S++) CPU_IDs=\\S*+ Mem=\\S++ GRES=(\\S*+)");
+    private static final Pattern NODES =
+            Pattern.compile("(?md)^ {5}Nodes=(\\S++) CPU_IDs=\\S*+ Mem=\\S++ GRES=(\\S*+)");
     private static final Pattern USED = Pattern.compile("(?md)^ {3}GresUsed=(\\S*+)");
 
     /** An item of a GRES list that stands for GPUs: {@code gpu:a100:2(IDX:0-1)}, {@code shard:3(2/2,1/2)}, {@code gpu:(null):0}. */
@@ -79,8 +80,8 @@ final class ScontrolOutput {
                 .filter(record -> record.startsWith("JobId=" + id + " "))
                 .findFirst()
                 .orElse("");
-        String state = first(STATE, text)
-                .orElseThrow(() -> new IOException("unexpected output of scontrol show job " + id));
+        String state =
+                first(STATE, text).orElseThrow(() -> new IOException("unexpected output of scontrol show job " + id));
         if (INACTIVE.contains(state)) {
             return Optional.empty();
         }
@@ -94,7 +95,10 @@ final class ScontrolOutput {
         // The clock of a suspended job is stopped.
         Instant end = state.equals("SUSPENDED") || NO_LIMIT.matcher(text).find()
                 ? null
-                : first(END, text).map(Long::parseLong).map(Instant::ofEpochSecond).orElse(null);
+                : first(END, text)
+                        .map(Long::parseLong)
+                        .map(Instant::ofEpochSecond)
+                        .orElse(null);
         Set<Integer> gpus = gres.size() == 1 && !user.isEmpty() ? gpus(items) : null;
         return Optional.of(new SlurmJob(name(text, id), user, gpus, units(items), end, node));
     }
@@ -147,7 +151,8 @@ final class ScontrolOutput {
 
     /** Newer versions list the used and total shares of each GPU: {@code 0/2,1/2}. */
     private static Set<Integer> sharedGpus(String details) {
-        List<Matcher> shares = Arrays.stream(details.split(",", -1)).map(SHARE::matcher).toList();
+        List<Matcher> shares =
+                Arrays.stream(details.split(",", -1)).map(SHARE::matcher).toList();
         return shares.stream().allMatch(Matcher::matches)
                 ? Set.copyOf(IntStream.range(0, shares.size())
                         .filter(gpu -> Integer.parseInt(shares.get(gpu).group(1)) > 0)

@@ -74,10 +74,12 @@ record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) {
         }
         throw new IOException(
                 switch (result) {
-                    case ProgramResult.Ended ended when ended.exitCode() == NOT_FOUND && ended.errors().startsWith("env:") ->
+                    case ProgramResult.Ended ended
+                    when ended.exitCode() == NOT_FOUND && ended.errors().startsWith("env:") ->
                         program + " isn't installed";
                     case ProgramResult.Ended ended ->
-                        program + " exited with code " + ended.exitCode() + ": " + lastLine(ended.output() + ended.errors());
+                        program + " exited with code " + ended.exitCode() + ": "
+                                + lastLine(ended.output() + ended.errors());
                     case ProgramResult.TimedOut _ -> program + " timed out after " + TIMEOUT.toSeconds() + " s";
                     default -> result.failure();
                 });

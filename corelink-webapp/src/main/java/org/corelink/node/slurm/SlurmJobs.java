@@ -72,7 +72,9 @@ public final class SlurmJobs implements AllocationSource {
                 .findFirst()
                 .orElse(null);
         // Allocations outlive a restart of slurmd.
-        if (slurmd == null && local.isEmpty() && (controller.jobs().isEmpty() || controller.failure().isPresent())) {
+        if (slurmd == null
+                && local.isEmpty()
+                && (controller.jobs().isEmpty() || controller.failure().isPresent())) {
             controller = new ControllerCache();
             return Allocations.NO_SCHEDULER;
         }
@@ -120,7 +122,8 @@ public final class SlurmJobs implements AllocationSource {
                             .indexes(numbers, byFile)
                             .ifPresentOrElse(
                                     indexes -> identified.add(reservation(job, indexes)),
-                                    () -> addUnknown(job.name(), "gres.conf doesn't show which GPUs Slurm numbers " + numbers));
+                                    () -> addUnknown(
+                                            job.name(), "gres.conf doesn't show which GPUs Slurm numbers " + numbers));
                 } catch (IOException e) {
                     addUnknown(job.name(), e.getMessage());
                 }
@@ -165,8 +168,9 @@ public final class SlurmJobs implements AllocationSource {
         Allocations result() {
             if (controller.hasUnexplainedGpus() && unknown.isEmpty()) {
                 unknown.addAll(Reservation.unknown(all, "Slurm: GPUs held by an unlisted job"));
-                warnings.add("Slurm has allocated more GPUs on this node than the jobs it lists hold, so no GPU counts as"
-                        + " free. Likely cause: PrivateData=jobs hides other users' jobs. Run CoreLink as root.");
+                warnings.add(
+                        "Slurm has allocated more GPUs on this node than the jobs it lists hold, so no GPU counts as"
+                            + " free. Likely cause: PrivateData=jobs hides other users' jobs. Run CoreLink as root.");
             }
             controller
                     .failure()

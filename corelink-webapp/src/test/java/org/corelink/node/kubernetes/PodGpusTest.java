@@ -64,8 +64,7 @@ class PodGpusTest {
         PcieLinks pcie = new PcieLinks(PcieLink.UNKNOWN, PcieLink.UNKNOWN, PcieLink.UNKNOWN, PcieLink.UNKNOWN);
         GpuIdentity identity = new GpuIdentity("00000000:C" + index + ":00.0", uuid, null, null, null, null);
         return new Gpu(
-                new GpuInventory(
-                        index, "A100", identity, null, PowerLimits.UNKNOWN, pcie, mig, null, null),
+                new GpuInventory(index, "A100", identity, null, PowerLimits.UNKNOWN, pcie, mig, null, null),
                 GpuReading.UNKNOWN,
                 GpuCondition.WORKING);
     }
@@ -90,7 +89,9 @@ class PodGpusTest {
     }
 
     private void remove(String directory) throws IOException {
-        Files.move(root.resolve(directory), Files.createTempDirectory(root, "removed").resolve("gone"));
+        Files.move(
+                root.resolve(directory),
+                Files.createTempDirectory(root, "removed").resolve("gone"));
     }
 
     private void startKubelet(String arguments) throws IOException {
@@ -264,8 +265,8 @@ class PodGpusTest {
     void theLastPodReleasesItsGpusWithAnyCgroupRoot(String layout) throws IOException {
         KubernetesHost.make(root, "k3s");
         remove("sys");
-        String cgroup =
-                "sys/fs/cgroup/" + layout.replace("%s", layout.endsWith(".slice") ? K3S_POD.replace('-', '_') : K3S_POD);
+        String cgroup = "sys/fs/cgroup/"
+                + layout.replace("%s", layout.endsWith(".slice") ? K3S_POD.replace('-', '_') : K3S_POD);
         Files.createDirectories(root.resolve(cgroup));
         assertThat(assigned()).isEqualTo("training/bert-0 [0, 1]");
         remove(cgroup);

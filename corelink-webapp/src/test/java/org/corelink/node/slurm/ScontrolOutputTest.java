@@ -51,7 +51,8 @@ class ScontrolOutputTest {
                 "mps:2K                                              | 2048"
             })
     void gpusInUseOnTheNode(String used, long units) throws IOException {
-        assertThat(ScontrolOutput.node("NodeName=vm\n   GresUsed=" + used + "\n").units())
+        assertThat(ScontrolOutput.node("NodeName=vm\n   GresUsed=" + used + "\n")
+                        .units())
                 .isEqualTo(units);
     }
 
