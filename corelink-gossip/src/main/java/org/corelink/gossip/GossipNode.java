@@ -5,6 +5,7 @@ import java.net.Inet4Address;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -23,14 +24,24 @@ import org.corelink.shared.Impure;
 /** One running member of a cluster. Owns its sockets and one thread until closed. */
 @Impure
 public final class GossipNode implements AutoCloseable {
-    private final GossipConfig config;
-    private final GossipAgent agent;
-    private final GossipThread thread;
+    private final GossipListener listener;
 
-    private GossipNode(GossipConfig config, GossipAgent agent, GossipThread thread) {
+    // What the next run starts with. Written while holding the lock of this object.
+    private volatile GossipConfig config;
+    private Publication published;
+
+    private volatile Run run;
+    private boolean isSuspended;
+    private boolean isClosed;
+
+    /** The time between a start or resume, and the next suspend or close. */
+    private record Run(GossipAgent agent, GossipThread thread) {}
+
+    private GossipNode(GossipConfig config, Publication published, GossipListener listener, Run run) {
         this.config = config;
-        this.agent = agent;
-        this.thread = thread;
+        this.published = published;
+        this.listener = listener;
+        this.run = run;
     }
 
     /**
@@ -48,6 +59,12 @@ public final class GossipNode implements AutoCloseable {
             GossipConfig config, Identity identity, Publication publication, GossipListener listener)
             throws IOException {
         check(config, publication);
+        return new GossipNode(config, publication, listener, startRun(config, identity, publication, listener));
+    }
+
+    private static Run startRun(
+            GossipConfig config, Identity identity, Publication publication, GossipListener listener)
+            throws IOException {
         Moment now = now();
         UdpTransport transport = UdpTransport.open(config, now.nanos());
         List<Channel> channels = new ArrayList<>();
@@ -61,7 +78,7 @@ public final class GossipNode implements AutoCloseable {
         GossipThread thread =
                 new GossipThread("corelink-gossip-" + config.name(), !config.listening(), agent, transport);
         thread.start();
-        return new GossipNode(config, agent, thread);
+        return new Run(agent, thread);
     }
 
     private static Moment now() {
@@ -88,9 +105,10 @@ public final class GossipNode implements AutoCloseable {
      *     to the library ({@code type}, {@code node_id}, {@code timestamp}, {@code seq}, {@code epoch}, {@code id},
      *     {@code inc}, {@code boot}, {@code hears}), or is too long beside an unusually long name
      */
-    public void publish(Publication publication) {
+    public synchronized void publish(Publication publication) {
         check(config, publication);
-        agent.publish(publication, false);
+        published = publication;
+        run.agent().publish(publication, false);
     }
 
     /**
@@ -100,10 +118,11 @@ public final class GossipNode implements AutoCloseable {
      *
      * @throws IllegalArgumentException as {@link #publish}
      */
-    public void publishNow(Publication publication) {
+    public synchronized void publishNow(Publication publication) {
         check(config, publication);
-        agent.publish(publication, true);
-        thread.wake();
+        published = publication;
+        run.agent().publish(publication, true);
+        run.thread().wake();
     }
 
     /**
@@ -118,8 +137,8 @@ public final class GossipNode implements AutoCloseable {
             throw new IllegalArgumentException(
                     "a note of " + text.length() + " B, 1 to " + Note.MAX_BYTES + " allowed");
         }
-        agent.send(text);
-        thread.wake();
+        run.agent().send(text);
+        run.thread().wake();
     }
 
     /**
@@ -128,9 +147,10 @@ public final class GossipNode implements AutoCloseable {
      *
      * @throws IllegalArgumentException if it is the ring of another cluster
      */
-    public void use(Keyring keyring) {
-        agent.use(keyring);
-        thread.wake();
+    public synchronized void use(Keyring keyring) {
+        run.agent().use(keyring);
+        config = config.withMode(config.mode(), Optional.of(keyring));
+        run.thread().wake();
     }
 
     /**
@@ -138,7 +158,7 @@ public final class GossipNode implements AutoCloseable {
      * Each call costs a turn. Any thread.
      */
     public void read() {
-        thread.wake();
+        run.thread().wake();
     }
 
     /**
@@ -146,10 +166,11 @@ public final class GossipNode implements AutoCloseable {
      *
      * @throws IllegalArgumentException if there are more than {@value GossipConfig#DEFAULT_MAX_MEMBERS}
      */
-    public void usePeers(List<Inet4Address> peers) {
+    public synchronized void usePeers(List<Inet4Address> peers) {
         GossipConfig.checkPeers(peers);
-        agent.use(peers);
-        thread.wake();
+        run.agent().use(peers);
+        config = config.withPeers(peers);
+        run.thread().wake();
     }
 
     /**
@@ -157,27 +178,27 @@ public final class GossipNode implements AutoCloseable {
      * unicast. Usually none; all, on a network without multicast.
      */
     public SortedSet<NodeId> missedMulticast() {
-        return agent.missed();
+        return run.agent().missed();
     }
 
     /** The sources whose datagrams were rejected in the last five minutes, the newest first, at most 64. */
     public List<RejectedSource> rejectedSources() {
-        return agent.rejectedSources();
+        return run.agent().rejectedSources();
     }
 
     /** The newest view. */
     public MembershipView view() {
-        return agent.view();
+        return run.agent().view();
     }
 
     /** The counters as of the last duty cycle. */
     public GossipCounters counters() {
-        return agent.counters();
+        return run.agent().counters();
     }
 
     /** The sockets as of the last duty cycle. */
     public GossipStatus status() {
-        return agent.status();
+        return run.agent().status();
     }
 
     /**
@@ -185,12 +206,44 @@ public final class GossipNode implements AutoCloseable {
      * by {@link GossipConfig#withInterfaces} if they lead to the LAN.
      */
     public List<String> publicInterfaces() {
-        return agent.publicInterfaces();
+        return run.agent().publicInterfaces();
+    }
+
+    /**
+     * Leaves the cluster until {@link #resume}, for a host that is about to sleep. Members of all releases see a normal stop. Returns
+     * within two seconds.
+     *
+     * @param last the state that the members keep meanwhile
+     * @throws IllegalArgumentException as {@link #publish}
+     */
+    public void suspend(Publication last) {
+        check(config, last);
+        run.thread().close(last);
+        synchronized (this) {
+            isSuspended = true;
+        }
+    }
+
+    /**
+     * Joins the cluster again after {@link #suspend}, with the newest publication, keys and peers. As after a restart, the view and the
+     * counters start empty. Does nothing if the node is not suspended, or closed.
+     *
+     * @param identity of the new run, as in {@link #start}
+     * @throws IOException as {@link #start}; the node stays suspended then
+     */
+    public synchronized void resume(Identity identity) throws IOException {
+        if (isSuspended && !isClosed) {
+            run = startRun(config, identity, published, listener);
+            isSuspended = false;
+        }
     }
 
     /** Sends leave messages, ends the thread and closes the sockets; returns when all is done, within two seconds. Idempotent. */
     @Override
     public void close() {
-        thread.close();
+        synchronized (this) {
+            isClosed = true;
+        }
+        run.thread().close();
     }
 }

@@ -21,6 +21,8 @@ import java.util.stream.Collectors;
 import org.corelink.testing.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real nodes with real sockets on distinct addresses of {@code lo}. The only test here that waits for real time. */
 class GossipNodeTest {
@@ -103,6 +105,47 @@ class GossipNodeTest {
         assertThat(first.counters().faults()).isZero();
         first.close();
         await(() -> second.view().members().stream().anyMatch(member -> member.state() == MemberState.LEFT));
+    }
+
+    /** The watcher keeps members for minutes, so only a new run can bring the node back in time. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void suspendedNodeLeavesWithItsLastStateAndComesBackWithTheNewestOne(boolean isSealed) throws IOException {
+        GossipConfig watching = isSealed ? sealed("watcher", 1, 7) : config("watcher", 1);
+        GossipNode watcher = start(watching.withTimes(
+                Duration.ofMillis(1_200), Duration.ZERO, Duration.ofMinutes(5), Duration.ofMinutes(10)));
+        Identity first = Identity.transientAt(Instant.now());
+        GossipNode sleeper = GossipNode.start(
+                isSealed ? sealed("sleeper", 2, 7) : config("sleeper", 2), first, inBothFormats("{}"), (_, _) -> {});
+        nodes.add(sleeper);
+        await(() -> online(watcher) == 1 && online(sleeper) == 1);
+
+        sleeper.suspend(inBothFormats("{\"v\":2}"));
+        await(() -> watcher.view().members().getFirst().state() == MemberState.LEFT);
+        assertThat(watcher.view().members().getFirst().reading())
+                .isEqualTo(inBothFormats("{\"v\":2}").reading());
+
+        Publication newest = inBothFormats("{\"v\":3}");
+        sleeper.publish(newest);
+        sleeper.resume(Identity.of(first.keys(), first.incarnation() + 2_000, first.boot() % Identity.MAX_BOOT + 1));
+        await(() -> online(watcher) == 1 && online(sleeper) == 1);
+        assertThat(watcher.view().members().getFirst().reading()).isEqualTo(newest.reading());
+        assertThat(sleeper.view().conditions()).doesNotContain(Condition.ID_COPIED);
+    }
+
+    @Test
+    void closedNodeDoesNotResume() throws IOException {
+        GossipNode node = start(config("one", 1));
+        node.suspend(open("{}"));
+        node.close();
+        node.resume(Identity.transientAt(Instant.now()));
+
+        assertThat(start(config("same address", 1)).status().interfaces()).isNotEmpty();
+    }
+
+    private static Publication inBothFormats(String json) {
+        Payload payload = Payload.of(json.getBytes(UTF_8));
+        return new Publication(payload, Payload.NONE, payload);
     }
 
     private GossipConfig sealed(String name, int host, int epoch) throws IOException {

@@ -290,6 +290,14 @@ public final class GossipAgent {
         }
     }
 
+    /** Sends the state that members keep after this node has left. */
+    void farewell(Publication publication) {
+        Moment now = clock.get();
+        for (Channel channel : channels.all()) {
+            channel.membership().farewell(publication, now).forEach(outbound -> outbox.send(channel, outbound));
+        }
+    }
+
     public void leave() {
         long nanos = clock.get().nanos();
         for (Channel channel : channels.all()) {

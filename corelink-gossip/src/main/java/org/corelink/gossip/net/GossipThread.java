@@ -2,6 +2,8 @@ package org.corelink.gossip.net;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import org.corelink.gossip.Publication;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one thread of a node: it turns its {@link GossipAgent} and sleeps in between. It owns the transport and closes it
@@ -21,6 +23,9 @@ public final class GossipThread {
     /** Time between two leave messages, so that a short disturbance does not lose all of them. */
     private static final Duration GOODBYE_GAP = Duration.ofMillis(15);
 
+    /** Time for the members to read a last state before the leave message. Longer would risk that the network is gone. */
+    private static final Duration FAREWELL_GAP = Duration.ofMillis(40);
+
     /** Rest after an error, so that a recurring error takes no more than a hundredth of a processor. */
     private static final Duration FAULT_REST = Duration.ofMillis(200);
 
@@ -35,6 +40,7 @@ public final class GossipThread {
     private final Thread thread;
     private long lastTurnNanos = System.nanoTime() - LEAST_REST.toNanos();
     private volatile boolean running = true;
+    private volatile @Nullable Publication farewell;
 
     /**
      * A thread that is not started yet.
@@ -77,11 +83,18 @@ public final class GossipThread {
 
     private void sayGoodbye() {
         try {
+            Publication last = farewell;
+            if (last != null) {
+                agent.farewell(last);
+                Thread.sleep(FAREWELL_GAP);
+            }
             for (int sent = 0; sent < GOODBYES; sent++) {
                 agent.leave();
                 LockSupport.parkNanos(this, GOODBYE_GAP.toNanos());
             }
-        } catch (RuntimeException | Error e) { // The others will notice all the same, a little later.
+        } catch (InterruptedException
+                | RuntimeException
+                | Error e) { // The others will notice all the same, a little later.
             agent.fault("its leave messages", e);
         }
     }
@@ -115,5 +128,11 @@ public final class GossipThread {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Like {@link #close()}, but sends {@code last} before the leave messages. */
+    public void close(Publication last) {
+        farewell = last;
+        close();
     }
 }

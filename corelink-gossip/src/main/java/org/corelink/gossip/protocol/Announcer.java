@@ -103,6 +103,12 @@ final class Announcer {
         return outbound;
     }
 
+    /** The last heartbeat of this run. It can't wait for the gap. */
+    Heartbeat farewell(Publication publication, Moment now) {
+        reading = reading(publication);
+        return next(now);
+    }
+
     private Heartbeat next(Moment now) {
         boolean withHearing = local.config().listening() && sent % Timing.HEARING_EVERY == Timing.START_HEARTBEATS;
         Heartbeat heartbeat = new Heartbeat(

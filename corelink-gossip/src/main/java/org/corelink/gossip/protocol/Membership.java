@@ -334,6 +334,14 @@ public final class Membership {
                 : announcer.nextNanos(regularNanos);
     }
 
+    /** Sends a last state. The beat after it makes the members read it now, because they ignore heartbeats once this node has left. */
+    public List<Outbound> farewell(Publication publication, Moment now) {
+        List<Outbound> outbound = List.of(
+                new Outbound.Multicast(announcer.farewell(publication, now)),
+                new Outbound.Multicast(new Beat(origin())));
+        return reachability.withCopies(outbound, local.awakeNanos(now.nanos()));
+    }
+
     public List<Outbound> leave(long nanos) {
         Leave leave = new Leave(origin());
         List<Outbound> outbound = new ArrayList<>(List.of(new Outbound.Multicast(leave)));
