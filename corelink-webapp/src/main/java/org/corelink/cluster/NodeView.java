@@ -195,9 +195,11 @@ public record NodeView(
         return membership == MemberState.LEFT;
     }
 
-    /** Whether it was stopped normally, and can be woken: that has worked once. */
+    /** Whether it is suspended, or was shut down and has been woken before. */
     public boolean isAsleep() {
-        return hasLeft() && state.host().system().machine().wake().isProven();
+        return hasLeft()
+                && (state.host().gossip().suspending()
+                        || state.host().system().machine().wake().isProven());
     }
 
     /** Whether it is online, or suspect and perhaps still alive. Its name and address are in use then. */
