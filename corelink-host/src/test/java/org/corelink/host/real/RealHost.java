@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.corelink.testing.Eventually;
 
 /**
@@ -179,6 +180,11 @@ final class RealHost {
         }
     }
 
+    /** Mounts a stand-in disk: a tmpfs with the name of a device, because a loop device would belong to the whole machine. */
+    void addDisk(String device, String mountPoint, int gibibytes) throws IOException {
+        run("mkdir -p %2$s; mount -t tmpfs -o size=%3$dg %1$s %2$s".formatted(device, mountPoint, gibibytes));
+    }
+
     /** Logs in over SSH with a terminal, like a person at a shell. */
     SshSession sshWithTerminal(String user) throws IOException {
         return new SshSession(this, user, "-tt", Files.createTempFile(directory, "ssh", ""));
@@ -223,13 +229,22 @@ final class RealHost {
         return JSON.readTree(get("/api/v1/" + resource));
     }
 
-    /** The CSV rows that a search finds, with these columns only: {@code rows("free", "node,gpu")} has {@code gpu1,0}. */
+    /** The CSV rows that a search finds, with these columns only: {@code rows("free", "node,gpu")} has {@code gpu1,0}. No cell may have a comma. */
     List<String> rows(String search, String columns) throws IOException {
         String query = URLEncoder.encode(search, StandardCharsets.UTF_8);
-        return get("/api/v1/rows.csv?sort=node,gpu&q=" + query + "&cols=" + columns)
+        List<String> lines = get("/api/v1/rows.csv?sort=node,gpu&q=" + query + "&cols=" + columns)
                 .lines()
+                .toList();
+        // The server adds columns of its own, and units to the header.
+        List<String> header =
+                List.of(lines.getFirst().replaceAll(" \\([^)]{1,20}\\)", "").split(",", -1));
+        List<String> wanted = List.of(columns.split(",", -1));
+        assertThat(header).containsAll(wanted);
+        return lines.stream()
                 .skip(1)
-                .map(row -> row.substring(row.indexOf(',') + 1, row.lastIndexOf(',')))
+                .map(line -> line.split(",", -1))
+                .map(cells ->
+                        wanted.stream().map(name -> cells[header.indexOf(name)]).collect(Collectors.joining(",")))
                 .toList();
     }
 
