@@ -24,7 +24,8 @@ public final class ReleasedVersion implements AutoCloseable {
         FIRST("0.02.0", "seal", "wire"),
         /** Commit d66828d3. */
         SECOND("d66828d3", "format", "format"),
-        THIRD("ee3a351a", "format", "format");
+        THIRD("ee3a351a", "format", "format"),
+        FOURTH("bfe7d449", "format", "format");
 
         private final Path program;
 
