@@ -48,7 +48,9 @@ public enum HostTrait {
     /** An ordinary user has started the console. */
     USER(""),
     /** The console runs from a clone, whose program is in no folder of the PATH. */
-    CLONE("");
+    CLONE(""),
+    /** The container is from {@code docker run} or Compose, so the host may have no {@code corelink} command. */
+    IMAGE("");
 
     /** Programs, units of systemd, and logs. */
     private static final List<String> FOLDERS =
@@ -79,7 +81,11 @@ public enum HostTrait {
     public static Set<HostTrait> of(Path root, String user, String command) {
         if (Files.exists(root.resolve(".dockerenv")) || Files.exists(root.resolve("run/.containerenv"))) {
             // Other containers hide their host, too, and the command that stops them is unknown.
-            return Files.exists(root.resolve("opt/corelink/entrypoint")) ? EnumSet.of(CONTAINER) : Set.of();
+            if (!Files.exists(root.resolve("opt/corelink/entrypoint"))) {
+                return Set.of();
+            }
+            // The container of --start doesn't write this file.
+            return Files.exists(root.resolve("run/corelink.pid")) ? EnumSet.of(CONTAINER, IMAGE) : EnumSet.of(CONTAINER);
         }
         Set<HostTrait> traits = EnumSet.noneOf(HostTrait.class);
         Arrays.stream(values()).filter(trait -> trait.isFileIn(root)).forEach(traits::add);

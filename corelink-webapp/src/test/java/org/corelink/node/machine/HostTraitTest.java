@@ -64,6 +64,8 @@ class HostTraitTest {
         assertThat(traits("root", "corelink")).isEmpty();
         write("opt/corelink/entrypoint", "");
         assertThat(traits("root", "corelink")).containsExactly(HostTrait.CONTAINER);
+        write("run/corelink.pid", "7\n");
+        assertThat(traits("root", "corelink")).containsExactly(HostTrait.CONTAINER, HostTrait.IMAGE);
     }
 
     @Test
