@@ -28,7 +28,7 @@ public final class HostMachine implements Supplier<MachineReading> {
     /** Reads the host whose files are below {@code root}. */
     HostMachine(Path root, Supplier<PreviousBoot> previousBoot, Duration timeout) {
         this.timeout = timeout;
-        Mounts mounts = new Mounts(root.resolve("proc/self/mounts"));
+        Mounts mounts = new Mounts(root.resolve("proc/self/mountinfo"));
         Ports cards = new Ports(root.resolve("sys/class"));
         SleepMeter sleep = new SleepMeter();
         String user = System.getProperty("user.name", "");

@@ -24,16 +24,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HostMachineTest {
     private static final String MOUNTS = """
-        proc /proc proc rw,nosuid 0 0
-        /dev/nvme0n1p2 / ext4 rw,relatime 0 0
-        /dev/nvme0n1p2 /var/lib/docker/bind ext4 rw,relatime 0 0
-        /dev/loop3 /snap/core20/1 squashfs ro,nodev 0 0
-        /dev/sdb1 /data\\040sets xfs rw 0 0
-        /dev/sdc1 /media/anna/STICK vfat rw 0 0
-        /dev/sr0 /media iso9660 ro 0 0
-        tank/home /tank zfs rw,xattr 0 0
-        nas:/export/home /home nfs4 rw,hard 0 0
-        tmpfs /run tmpfs rw 0 0
+        21 25 0:20 / /proc rw,nosuid shared:12 - proc proc rw
+        25 1 259:2 / / rw,relatime shared:1 - ext4 /dev/nvme0n1p2 rw
+        26 25 259:2 /srv /var/lib/docker/bind rw,relatime shared:1 - ext4 /dev/nvme0n1p2 rw
+        27 25 7:3 / /snap/core20/1 ro,nodev - squashfs /dev/loop3 ro
+        28 25 8:17 / /data\\040sets rw shared:4 master:2 - xfs /dev/sdb1 rw,noquota
+        29 25 8:33 / /media/anna/STICK rw - vfat /dev/sdc1 rw
+        30 25 11:0 / /media ro - iso9660 /dev/sr0 ro
+        31 25 0:41 / /tank rw - zfs tank/home rw,xattr
+        32 25 0:42 / /home rw - nfs4 nas:/export/home rw,hard
+        33 25 0:22 / /run rw - tmpfs tmpfs rw
         """;
 
     @TempDir
@@ -46,6 +46,23 @@ class HostMachineTest {
         assertThat(MountTable.disks(MountTable.parse(MOUNTS)))
                 .extracting(Mount::point)
                 .containsExactly("/", "/data sets", "/tank");
+    }
+
+    /** The mounts as a service with {@code ProtectSystem=strict} sees them. */
+    @Test
+    void disksAreListedInsideTheSandboxOfTheService() {
+        String mounts = """
+            90 60 8:2 / / ro,relatime master:1 - ext4 /dev/sda2 rw,errors=remount-ro
+            91 90 8:2 /var/lib/corelink /var/lib/corelink rw,relatime master:1 - ext4 /dev/sda2 rw
+            92 90 8:2 /tmp/systemd-private-1/tmp /tmp rw,relatime master:1 - ext4 /dev/sda2 rw
+            93 90 0:35 /@home /home ro master:3 - btrfs /dev/sdb1 rw,subvolid=257,subvol=/@home
+            94 90 8:33 / /archive ro master:4 - xfs /dev/sdc1 ro
+            95 90 8:49 /etc /host/etc ro - ext4 /dev/sdd1 rw
+            damaged - line
+            """;
+        assertThat(MountTable.disks(MountTable.parse(mounts)))
+                .extracting(Mount::point)
+                .containsExactly("/", "/home");
     }
 
     @Test
@@ -174,7 +191,7 @@ class HostMachineTest {
 
     /** A host that is no container, with a logged-in user. */
     private void server() throws IOException {
-        write("proc/self/mounts", "/dev/sda1 " + folder + " ext4 rw 0 0\n");
+        write("proc/self/mountinfo", "25 1 8:1 / " + folder + " rw - ext4 /dev/sda1 rw\n");
         ethernet("eth0", "0x1003", "10000");
         Files.move(
                 folder.resolve("net"),
