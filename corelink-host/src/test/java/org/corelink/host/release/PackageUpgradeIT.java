@@ -61,6 +61,7 @@ class PackageUpgradeIT {
         former 549b3bb
         former d66828d3
         former ee3a351a
+        former bfe7d449
         program "$work/2/deb/DEBIAN/preinst" 'exit 1'
         dpkg-deb -Zgzip --build "$work/2/deb" "$work/preinst.deb"
         sed -i 's/^Package: .*/Package: other\\nBreaks: corelink/' "$work/2/deb/DEBIAN/control"
@@ -99,6 +100,8 @@ class PackageUpgradeIT {
         "d66828d3, 3, No space left on device",
         "ee3a351a, preinst, returned error exit status 1",
         "ee3a351a, 3, No space left on device",
+        "bfe7d449, preinst, returned error exit status 1",
+        "bfe7d449, 3, No space left on device",
         "1, preinst, returned error exit status 1",
         "1, 3, No space left on device"
     })
