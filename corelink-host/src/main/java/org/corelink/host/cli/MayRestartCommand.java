@@ -74,8 +74,10 @@ final class MayRestartCommand extends HostCommand {
             Path data = context.store().dataFolder(context.localNames());
             Path root = Path.of("/");
             Optional<IdleCheck> check = idleTime()
-                    .map(time ->
-                            new IdleCheck(time, new CurrentUse(root), new WakeOnLanSetting(root, context.runner())));
+                    .map(time -> new IdleCheck(
+                            time,
+                            new CurrentUse(root, context.runner()),
+                            new WakeOnLanSetting(root, context.runner())));
             return run(terminal, new Question(source, data, check), last);
         }
     }

@@ -58,7 +58,7 @@ public record IdleCheck(Duration idle, CurrentUse host, WakeOnLanSetting wakeOnL
         }
         Stream<HostUse> remembered = history.stream()
                 .flatMap(seen -> seen.last().stream())
-                .filter(entry -> entry.time().isAfter(now.minus(idle)))
+                .filter(entry -> entry.mayEndAfter(now.minus(idle)))
                 .map(UseHistory.Entry::use);
         String past = "it was used in the last " + TypedDuration.text(idle) + ": ";
         for (HostUse use : Stream.concat(remembered, traces.stream()).toList()) {

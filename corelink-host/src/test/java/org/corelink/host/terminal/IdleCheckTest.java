@@ -22,7 +22,7 @@ class IdleCheckTest {
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
     private static final IdleCheck CHECK = new IdleCheck(
             Duration.ofHours(2),
-            new CurrentUse(Path.of("nowhere")),
+            new CurrentUse(Path.of("nowhere"), ChildProcess::run),
             new WakeOnLanSetting(Path.of("nowhere"), ChildProcess::run));
     private static final HostUse JOB = new HostUse(Kind.JOB, "Slurm job 12");
 
@@ -34,6 +34,7 @@ class IdleCheckTest {
     @CsvSource({
         "600, 0, 121, ''",
         "600, 0, 119, it was used in the last 2 h: Slurm job 12",
+        "600, 0, 120, it was used in the last 2 h: Slurm job 12",
         "119, 0, 121, the server has been watching sessions and load for less than 2 h",
         "600, 2, 121, the server has stopped checking sessions and load (see its log)"
     })

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.corelink.exec.ProgramRunner;
 import org.corelink.feature.sleep.HostUse.Kind;
 import org.corelink.files.ForeignFile;
 import org.corelink.node.system.LoginRecord;
@@ -26,20 +27,23 @@ public final class CurrentUse {
     private static final int MAX_LOGINS = 4_096;
 
     private final Path root;
+    private final SlurmQueue slurm;
     private final LoadMeter load;
 
     /** Reads under {@code root}, which is {@code /} outside tests. */
-    public CurrentUse(Path root) {
+    public CurrentUse(Path root, ProgramRunner programs) {
         this.root = root;
+        slurm = new SlurmQueue(root, programs);
         load = new LoadMeter(root, LOAD_WINDOW);
     }
 
     /** Sessions, jobs and inhibitor locks, and the load since the previous call. */
-    public List<HostUse> now() {
+    public List<HostUse> now() throws InterruptedException {
         Logind logind = new Logind(root);
         return Stream.of(
                         logind.sessions(_ -> {}),
                         new UserProcesses(root).scan(),
+                        slurm.jobs(),
                         logind.locks(),
                         load.measure(Duration.ofNanos(System.nanoTime())))
                 .flatMap(List::stream)

@@ -19,11 +19,19 @@ import org.corelink.shared.JsonObject;
  * @param last the latest use of each kind
  */
 public record UseHistory(Instant since, Instant checked, List<Entry> last) {
+    /** The time between two checks. */
+    static final Duration INTERVAL = Duration.ofSeconds(10);
+
     /** A longer time between two checks means that the host was suspended, the server was stuck, or the clock was set. */
     public static final Duration MAX_GAP = Duration.ofMinutes(1);
 
     /** A use, and when it was last seen. */
-    public record Entry(HostUse use, Instant time) {}
+    public record Entry(HostUse use, Instant time) {
+        /** Whether it may have lasted past this time. It can have gone on until the next check. */
+        public boolean mayEndAfter(Instant start) {
+            return time.plus(INTERVAL).isAfter(start);
+        }
+    }
 
     public UseHistory {
         last = List.copyOf(last);

@@ -27,8 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class UseWatch implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(UseWatch.class.getName());
 
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
-
     /** Long enough that the few seconds of CPU time of {@code corelink --may-restart} are not load. */
     private static final Duration LOAD_WINDOW = Duration.ofSeconds(30);
 
@@ -41,6 +39,7 @@ final class UseWatch implements AutoCloseable {
     private final Set<String> knownSessions = new HashSet<>();
 
     private @Nullable WatchService changes;
+    private @Nullable WatchKey registration;
     private volatile UseHistory history = UseHistory.startingAt(Instant.now());
 
     private UseWatch(Path root) {
@@ -52,7 +51,8 @@ final class UseWatch implements AutoCloseable {
     /** Starts to watch the host under {@code root}, which is {@code /} outside tests. */
     static UseWatch start(Path root) {
         UseWatch watch = new UseWatch(root);
-        watch.thread.repeatAtRate("checking whether this host is in use", Duration.ZERO, INTERVAL, watch::poll);
+        watch.thread.repeatAtRate(
+                "checking whether this host is in use", Duration.ZERO, UseHistory.INTERVAL, watch::poll);
         return watch;
     }
 
@@ -62,7 +62,7 @@ final class UseWatch implements AutoCloseable {
     }
 
     private void poll() {
-        long end = System.nanoTime() + INTERVAL.toNanos();
+        long end = System.nanoTime() + UseHistory.INTERVAL.toNanos();
         WatchService service = watchSessions();
         List<HostUse> uses = new ArrayList<>(logind.sessions(knownSessions::add));
         // A host that is known to be in use is spared the most expensive part.
@@ -105,13 +105,17 @@ final class UseWatch implements AutoCloseable {
 
     /** Null while there is no logind, or the kernel has no inotify instance left. */
     private @Nullable WatchService watchSessions() {
+        if (registration != null && registration.isValid()) {
+            return changes;
+        }
         Path sessions = logind.sessionDirectory();
         try {
             if (Files.isDirectory(sessions)) {
                 if (changes == null) {
                     changes = sessions.getFileSystem().newWatchService();
                 }
-                sessions.register(changes, StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_DELETE);
+                registration = sessions.register(
+                        changes, StandardWatchEventKinds.ENTRY_CREATE, StandardWatchEventKinds.ENTRY_DELETE);
                 return changes;
             }
         } catch (IOException e) {

@@ -2,13 +2,14 @@ package org.corelink.feature.sleep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import org.corelink.exec.ProgramResult;
+import org.corelink.exec.ProgramRunner;
 import org.corelink.testing.SpecialFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,18 +29,19 @@ class CurrentUseTest {
     Path root;
 
     private FakeHost host;
+    private ProgramRunner squeue = (command, _) -> new ProgramResult.NotInstalled(command);
 
     @BeforeEach
-    void createHost() throws IOException {
+    void createHost() throws Exception {
         host = FakeHost.create(root);
     }
 
-    private String now() {
-        return FakeHost.text(new CurrentUse(root).now());
+    private String now() throws InterruptedException {
+        return FakeHost.text(new CurrentUse(root, squeue).now());
     }
 
     private String traces() {
-        return FakeHost.text(new CurrentUse(root).since(START));
+        return FakeHost.text(new CurrentUse(root, squeue).since(START));
     }
 
     @ParameterizedTest
@@ -64,7 +66,7 @@ class CurrentUseTest {
     }
 
     @Test
-    void closingSessionIsUseWhileItHasProcesses() throws IOException {
+    void closingSessionIsUseWhileItHasProcesses() throws Exception {
         host.write(
                 "run/systemd/sessions/7",
                 "USER=anna\nSTATE=closing\nCLASS=user\nSERVICE=sshd\nSCOPE=session-7.scope\n");
@@ -102,13 +104,23 @@ class CurrentUseTest {
         "slurmstepd, slurmstepd: [12.extern stepmgr], JOB Slurm job 12",
         "slurmstepd, /usr/sbin/slurmstepd infinity, ''"
     })
-    void connectionsAndJobsAreFoundWithoutLogind(String name, String title, String expected) throws IOException {
+    void connectionsAndJobsAreFoundWithoutLogind(String name, String title, String expected) throws Exception {
         host.process(40, name, 1, 0, title);
         assertThat(now()).isEqualTo(expected);
     }
 
     @Test
-    void shellInATerminalOfTheHostIsUse() throws IOException {
+    void slurmIsAskedOnAComputeNode() throws Exception {
+        host.write("proc/40/comm", "slurmd\n");
+        assertThat(now()).isEqualTo("UNKNOWN Slurm's jobs can't be listed (squeue is not installed)");
+        squeue = (command, _) -> new ProgramResult.Ended(command, 0, "12_3\n", "");
+        assertThat(now()).isEqualTo("JOB Slurm job 12_3");
+        squeue = (command, _) -> new ProgramResult.Ended(command, 0, "", "");
+        assertThat(now()).isEmpty();
+    }
+
+    @Test
+    void shellInATerminalOfTheHostIsUse() throws Exception {
         host.process(40, "nginx", 1, PTS_3, "nginx in a container");
         host.process(41, "agetty", 1, TTY_1, "agetty");
         host.process(42, "login", 1, TTY_1, "login");
@@ -120,7 +132,7 @@ class CurrentUseTest {
     }
 
     @Test
-    void repeatedScanFindsNewProcessesAndNewTitles() throws IOException {
+    void repeatedScanFindsNewProcessesAndNewTitles() throws Exception {
         UserProcesses processes = new UserProcesses(root);
         host.process(40, "sshd", 1, 0, "sshd: [accepted]");
         assertThat(processes.scan()).isEmpty();
@@ -131,14 +143,14 @@ class CurrentUseTest {
 
     @ParameterizedTest
     @CsvSource({"-1, ''", "1, SESSION input on the terminal pts/3"})
-    void typingInATerminalIsUse(int seconds, String expected) throws IOException {
+    void typingInATerminalIsUse(int seconds, String expected) throws Exception {
         Files.setAttribute(host.write("dev/pts/3", ""), "lastAccessTime", FileTime.from(START.plusSeconds(seconds)));
         assertThat(traces()).isEqualTo(expected);
     }
 
     @ParameterizedTest
     @CsvSource({"7, 1, SESSION a login or logout", "8, 1, SESSION a login or logout", "8, -1, ''", "2, 1, ''"})
-    void loginRecordIsUse(short type, int seconds, String expected) throws IOException {
+    void loginRecordIsUse(short type, int seconds, String expected) throws Exception {
         ByteBuffer entry = ByteBuffer.allocate(384).order(ByteOrder.nativeOrder());
         entry.putShort(0, type).putInt(340, (int) START.plusSeconds(seconds).getEpochSecond());
         Files.write(host.write("var/log/wtmp", ""), entry.array());
@@ -153,7 +165,7 @@ class CurrentUseTest {
         "proc/diskstats, counters can't be read",
         "proc/net/dev, counters can't be read"
     })
-    void missingSourceMakesTheUseUnknown(String file, String expected) throws IOException {
+    void missingSourceMakesTheUseUnknown(String file, String expected) throws Exception {
         Files.delete(root.resolve(file));
         assertThat(now()).startsWith("UNKNOWN").contains(expected);
     }
@@ -169,7 +181,7 @@ class CurrentUseTest {
 
     @ParameterizedTest
     @ValueSource(strings = {".dockerenv", "run/.containerenv"})
-    void containerHidesTheSessions(String marker) throws IOException {
+    void containerHidesTheSessions(String marker) throws Exception {
         host.write(marker, "");
         assertThat(now()).startsWith("UNKNOWN CoreLink runs in a container");
     }
