@@ -7,7 +7,7 @@ COPY runtime /opt/corelink/runtime
 COPY war /opt/corelink/war
 COPY lib /opt/corelink/lib
 COPY bin /opt/corelink/bin
-COPY docker/entrypoint docker/serve docker/pam-process docker/healthcheck docker/api-token docker/prepare /opt/corelink/
+COPY docker/entrypoint docker/serve docker/pam-process docker/healthcheck docker/api-token docker/time-zone docker/prepare /opt/corelink/
 
 RUN /opt/corelink/prepare /
 

@@ -35,6 +35,7 @@ import org.corelink.history.TrackedMetric;
 import org.corelink.node.NodeSources.NodeSource;
 import org.corelink.node.NodeState;
 import org.corelink.node.RecentViewers;
+import org.corelink.node.machine.HostTrait;
 import org.corelink.shared.EnumWords;
 import org.corelink.web.Fact.FactGroup;
 import org.jspecify.annotations.Nullable;
@@ -231,6 +232,11 @@ public class NodePage {
     /** Whether it exists only in a simulation. */
     public boolean isSimulated() {
         return node().state().simulated();
+    }
+
+    /** Whether CoreLink runs in a container there. */
+    public boolean isInContainer() {
+        return node().state().host().system().machine().traits().contains(HostTrait.CONTAINER);
     }
 
     /** Whether its values hold now; else they are the last that are known. */

@@ -4,15 +4,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import org.corelink.files.FileErrors;
 import org.corelink.files.ShellWord;
 import org.corelink.host.cli.DataArchive.ArchiveException;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.shared.PrivateFile;
 import picocli.CommandLine.Parameters;
 
 /** {@code --backup}: saves the data folder in a file for {@link RestoreCommand}. */
 final class BackupCommand extends HostCommand {
-    /** Programs that get-corelink.sh has installed, and files that are only valid on this host or during a run. */
-    static final List<String> EXCLUDED = List.of("./app", "./hosts", "./.lock", "./data/*/tomcat");
+    /** The directory for backups in the volume of a container. */
+    private static final String IN_VOLUME = "backups";
+
+    /** Earlier backups, programs that get-corelink.sh has installed, and files that are only valid on this host or during a run. */
+    static final List<String> EXCLUDED = List.of("./app", "./hosts", "./.lock", "./data/*/tomcat", "./" + IN_VOLUME);
 
     @Parameters(paramLabel = "FILE", description = "The new file. It contains secret keys.")
     private Path file = Path.of("");
@@ -25,6 +31,13 @@ final class BackupCommand extends HostCommand {
             terminal.printError("There is nothing to save in " + folder + ". To save a different folder: --data DIR");
             return ExitCode.FAILED;
         }
+        Optional<OwnContainer> container = context.ownContainer();
+        if (container.isPresent()
+                && container.get().root().equals(file.toAbsolutePath().getParent())) {
+            // docker exec starts in the root directory, which is read-only.
+            PrivateFile.createFolder(folder.resolve(IN_VOLUME));
+            file = folder.resolve(IN_VOLUME).resolve(file.getFileName());
+        }
         if (Files.exists(file)) {
             terminal.printError(file + " already exists. Choose a new file.");
             return ExitCode.FAILED;
@@ -34,9 +47,30 @@ final class BackupCommand extends HostCommand {
         } catch (ArchiveException e) {
             terminal.printError(e.getMessage() + ". Nothing was saved.");
             return ExitCode.FAILED;
+        } catch (IOException e) {
+            terminal.printError(
+                    "Can't write " + file.toAbsolutePath() + ": " + FileErrors.reason(e) + ". Nothing was saved. "
+                            + (container.isPresent()
+                                    ? "The container has no access to the host's directories. Give a file name without"
+                                            + " a directory."
+                                    : "Choose a directory that you can write."));
+            return ExitCode.FAILED;
         }
         terminal.print("Saved in " + file + ". The file contains secret keys, so protect it from other users.");
-        terminal.print("To restore it on a new host: corelink --restore " + ShellWord.of(file.getFileName()));
+        if (container.isPresent()) {
+            printStepsForHost(container.get(), terminal);
+        } else {
+            terminal.print("To restore it on a new host: corelink --restore " + ShellWord.of(file.getFileName()));
+        }
         return ExitCode.DONE;
+    }
+
+    private void printStepsForHost(OwnContainer container, Terminal terminal) {
+        Path saved = file.toAbsolutePath();
+        terminal.print("The file is in the container. To move it to the host, run there:");
+        terminal.print("  (umask 077; " + container.copyCommand(saved, file.getFileName()) + ") && "
+                + container.command("exec") + " rm " + ShellWord.of(saved));
+        terminal.print("To restore it on a new host, before you create the container:");
+        terminal.print("  " + container.restoreCommand(file.getFileName()));
     }
 }

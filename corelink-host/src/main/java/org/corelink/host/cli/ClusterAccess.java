@@ -3,18 +3,22 @@ package org.corelink.host.cli;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
+import org.corelink.files.FileErrors;
 import org.corelink.host.certificates.CaCertificate;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.machine.ContainerState;
+import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.Docker;
 import org.corelink.host.machine.Docker.DockerException;
+import org.corelink.host.machine.ImageServer;
 import org.corelink.host.terminal.ClusterSource;
 import org.corelink.host.terminal.ConsoleClient;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
@@ -22,6 +26,7 @@ import org.corelink.host.terminal.ConsoleClient.ConsoleException.Cause;
 import org.corelink.host.terminal.ConsoleClient.LateResponseException;
 import org.corelink.host.terminal.ConsoleReport;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.shared.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +40,7 @@ final class ClusterAccess {
     static final int HTTPS = 443;
 
     private static final int UNAUTHORIZED = 401;
+    private static final String BEARER = "Bearer ";
 
     /** A fast request that requires a sign-in. */
     private static final String PROTECTED_PATH = "/api/v1/events";
@@ -44,6 +50,7 @@ final class ClusterAccess {
     private final Host host;
     private final Docker docker;
     private boolean isDockerLate;
+    private boolean isContainerRunning;
 
     ClusterAccess(CommandContext context) {
         this.context = context;
@@ -69,66 +76,135 @@ final class ClusterAccess {
      */
     ClusterSource open(@Nullable Integer port)
             throws ConsoleException, IOException, StoreException, InterruptedException {
-        Path folder = context.folder();
+        Optional<ContainerState> container = container();
+        int chosen = port == null ? portOf(container).orElse(HTTPS) : port;
+        Optional<String> user = host.portUser(chosen);
+        Optional<Credentials> credentials = credentials(chosen, container);
+        if (credentials.isEmpty()) {
+            String owner = user.orElseThrow(() -> noConsole(
+                    chosen, container.isPresent() ? "" : " No console was started from " + context.folder() + " yet."));
+            return signIn(new Candidate(chosen, owner, "no certificate", host.anyConsole(chosen)), "");
+        }
+        Credentials known = credentials.get();
+        Candidate candidate = new Candidate(
+                chosen, user.orElse("nobody"), "no certificate of the CA in " + known.caSource, known.client);
+        return signIn(candidate, known.authorization.orElse(""));
+    }
+
+    /**
+     * Access to a console whose CA is known.
+     *
+     * @param client only accepts a certificate of that CA
+     * @param authorization the header with the API token; empty if this user cannot read it
+     */
+    private record Credentials(String caSource, ConsoleClient client, Optional<String> authorization) {}
+
+    /** Empty if the CA of the console on this port is unknown. */
+    private Optional<Credentials> credentials(int port, Optional<ContainerState> container)
+            throws IOException, StoreException, InterruptedException {
+        boolean isContainer = container.isPresent() && portOf(container).orElse(HTTPS) == port;
+        if (isContainer && container.get().origin() == Origin.IMAGE) {
+            return ofImage(port);
+        }
         HostNames names = context.localNames();
         CertificateStore store = context.store();
         Optional<CaCertificate> ca = store.ca(names);
-        Optional<Integer> ofContainer = containerPort();
-        int chosen = port == null ? ofContainer.orElse(HTTPS) : port;
-        Optional<String> user = host.portUser(chosen);
         if (ca.isEmpty()) {
-            String owner =
-                    user.orElseThrow(() -> noConsole(chosen, " No console was started from " + folder + " yet."));
-            return signIn(new Candidate(chosen, owner, "no certificate", host.anyConsole(chosen)), "");
+            return Optional.empty();
         }
         Path file = ca.get().file();
-        Candidate candidate = new Candidate(
-                chosen, user.orElse("nobody"), "no certificate of the CA in " + file, host.console(chosen, file));
-        return signIn(
-                candidate,
-                token(store, names, ofContainer.filter(own -> own == chosen).isPresent())
-                        .orElse(""));
+        Optional<String> token = isContainer ? docker.apiToken() : store.apiToken(names);
+        return Optional.of(new Credentials(file.toString(), host.console(port, file), token.map(BEARER::concat)));
     }
 
-    /** The header with the API token of the console; empty if this user cannot read it. */
-    private Optional<String> token(CertificateStore store, HostNames names, boolean isContainer)
-            throws StoreException, InterruptedException {
-        return (isContainer ? docker.apiToken() : store.apiToken(names)).map(token -> "Bearer " + token);
+    /** A container of {@code docker run} has its CA in its volume, whatever the data directory of this user has. */
+    private Optional<Credentials> ofImage(int port) throws IOException, InterruptedException {
+        Optional<String> ca = docker.imageCa();
+        if (ca.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<String> authorization = docker.apiToken().map(BEARER::concat);
+        Path file = Files.createTempFile("corelink-ca", ".crt");
+        try {
+            Files.writeString(file, ca.get());
+            return Optional.of(new Credentials("the container", host.console(port, file), authorization));
+        } finally {
+            Files.delete(file);
+        }
     }
 
     /** What the running console of this node reports; nothing without one, or without a token for it. */
     ConsoleReport report(int port) throws IOException, StoreException, InterruptedException {
-        HostNames names = context.localNames();
-        CertificateStore store = context.store();
-        Optional<CaCertificate> ca = store.ca(names);
-        if (ca.isEmpty()) {
+        Optional<Credentials> credentials =
+                credentials(port, host.portUser(port).isPresent() ? container() : Optional.empty());
+        if (credentials.isEmpty()) {
             return ConsoleReport.NONE; // No console was started by this user.
         }
-        Optional<String> token =
-                token(store, names, containerPort().filter(own -> own == port).isPresent());
-        if (token.isEmpty()) {
-            return ConsoleReport.NONE;
+        try (ConsoleClient client = credentials.get().client) {
+            Optional<String> authorization = credentials.get().authorization;
+            return authorization.isEmpty()
+                    ? ConsoleReport.NONE
+                    : ConsoleReport.of(new ClusterSource(client, authorization.get()));
         }
-        try (ConsoleClient client = host.console(port, ca.get().file())) {
-            return ConsoleReport.of(new ClusterSource(client, token.get()));
+    }
+
+    /** Whether the console in the container reads any GPU; empty if it can't be asked without a password, or is not responding. */
+    Optional<Boolean> hasGpus() throws IOException, InterruptedException {
+        try {
+            Optional<ContainerState> container = container();
+            Optional<Credentials> credentials = credentials(portOf(container).orElse(HTTPS), container);
+            if (credentials.isEmpty()) {
+                return Optional.empty();
+            }
+            try (ConsoleClient client = credentials.get().client) {
+                ClusterSource source = new ClusterSource(
+                        client, credentials.get().authorization.orElse(""));
+                String self = source.object("/api/v1/summary", Map.of()).requiredText("self");
+                return Optional.of(!source.object("/api/v1/nodes/" + self, Map.of())
+                        .list("gpus", JsonObject.class)
+                        .isEmpty());
+            }
+        } catch (ConsoleException | StoreException e) {
+            terminal.printError("CoreLink can't be asked for its GPUs. " + e.getMessage());
+            return Optional.empty();
         }
     }
 
     private ConsoleException noConsole(int port, String detail) {
+        String late = isDockerLate ? " Docker has not answered in time, so the port of a container is unknown." : "";
         return new ConsoleException(
                 Cause.NO_RESPONSE,
-                "No console answers on port " + port + " of this node." + detail
-                        + (isDockerLate
-                                ? " Docker has not answered in time, so the port of a container is unknown."
-                                : "")
-                        + " To start one: corelink --start, or corelink --serve. If it uses a different port: --port"
-                        + " N");
+                "No console answers on port " + port + " of this node." + detail + late + " " + nextStep()
+                        + ". If it uses a different port: --port N");
+    }
+
+    private String nextStep() {
+        return context.ownContainer()
+                .map(own -> "On the host, see its log: " + own.command("logs"))
+                .orElse(
+                        isContainerRunning
+                                ? "Its container is running, so see the log: corelink --logs"
+                                : "To start one: corelink --start, or corelink --serve");
     }
 
     /** The port of CoreLink's container; empty if it does not run. */
     Optional<Integer> containerPort() throws InterruptedException {
+        return portOf(container());
+    }
+
+    private Optional<Integer> portOf(Optional<ContainerState> container) {
+        return container
+                .map(ContainerState::port)
+                .or(() -> context.ownContainer().flatMap(OwnContainer::server).map(ImageServer::port));
+    }
+
+    /** CoreLink's container, as the host sees it; empty if it does not run. */
+    private Optional<ContainerState> container() throws InterruptedException {
         try {
-            return docker.state().filter(ContainerState::running).map(ContainerState::port);
+            Optional<ContainerState> container =
+                    docker.state().filter(state -> state.running() && state.origin() != Origin.OTHER);
+            isContainerRunning = container.isPresent();
+            return container;
         } catch (DockerException e) {
             // The console may run without a container.
             isDockerLate = e.isLate();
@@ -184,7 +260,8 @@ final class ClusterAccess {
         } catch (IOException e) {
             throw noConsole(
                     candidate.port(),
-                    " The program there, run by " + candidate.user() + ", ended the connection (" + e + ").");
+                    " The program there, run by " + candidate.user() + ", ended the connection (" + FileErrors.reason(e)
+                            + ").");
         }
     }
 }

@@ -2,6 +2,7 @@ package org.corelink.host.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.host.certificates.CertificateStore;
@@ -29,6 +30,11 @@ record CommandContext(
         GlobalOptions options) {
     Docker docker() {
         return new Docker(runner);
+    }
+
+    /** The container of CoreLink in which this command runs; empty on a host. */
+    Optional<OwnContainer> ownContainer() {
+        return host.application().flatMap(OwnContainer::of);
     }
 
     /** The names and addresses of this node. */
@@ -65,6 +71,18 @@ record CommandContext(
             terminal.print("Running with sudo, with the data folder of " + user.name() + ": " + data.path());
         }
         return host.store(data.path());
+    }
+
+    /**
+     * Refuses a command that needs Docker if it runs in the container.
+     *
+     * @param verb the command of Docker that does the same
+     */
+    boolean refusesInContainer(String verb) {
+        Optional<OwnContainer> container = ownContainer();
+        container.ifPresent(own -> terminal.printError(
+                "This command can't control the container from inside. On the host, run: " + own.command(verb)));
+        return container.isPresent();
     }
 
     ExitCode notRunning() {

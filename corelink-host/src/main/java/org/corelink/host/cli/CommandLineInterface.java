@@ -3,6 +3,7 @@ package org.corelink.host.cli;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.exec.ProgramRunner;
+import org.corelink.files.FileErrors;
 import org.corelink.files.KnownWords;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.host.certificates.CertificateStore.StoreException;
@@ -146,11 +148,18 @@ public final class CommandLineInterface {
         } catch (ParameterException e) {
             return usageError(settings.sourceOf(e) + e.getMessage(), subcommand.option() + " ");
         } catch (IOException e) {
-            terminal.printError("The network interfaces of this host cannot be read: " + e);
+            terminal.printError("The network interfaces of this host cannot be read: " + FileErrors.describe(e));
             return ExitCode.FAILED;
         }
         ProgramRunner used = command.verbose ? runner.loggedTo(terminal::printError) : runner;
-        return run(command, new CommandContext(terminal, host, starter, used, settings, command.global));
+        CommandContext context = new CommandContext(terminal, host, starter, used, settings, command.global);
+        ExitCode result = run(command, context);
+        if (result != ExitCode.DONE
+                && context.ownContainer().filter(OwnContainer::isFromStart).isPresent()) {
+            terminal.printError("This container was created by corelink --start, and its node belongs to the host."
+                    + " Run this command there: corelink " + subcommand.option());
+        }
+        return result;
     }
 
     private static String unmatched(Subcommand subcommand, UnmatchedArgumentException e) {
@@ -187,8 +196,9 @@ public final class CommandLineInterface {
             terminal.printError(e.getMessage());
             return ExitCode.PREREQUISITE_MISSING;
         } catch (IOException e) {
-            terminal.printError("Reading or writing on this host failed: " + e);
-            return ExitCode.FAILED;
+            return fileError(e);
+        } catch (UncheckedIOException e) {
+            return fileError(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.FAILED;
@@ -198,6 +208,12 @@ public final class CommandLineInterface {
             terminal.printError("This is a fault of CoreLink. Please report it with these lines: " + trace);
             return ExitCode.FAILED;
         }
+    }
+
+    private ExitCode fileError(IOException error) {
+        terminal.printError("Reading or writing on this host failed: " + FileErrors.describe(error)
+                + ". Check the path, its permissions and the free disk space.");
+        return ExitCode.FAILED;
     }
 
     private ExitCode usageError(String fault, String command) {

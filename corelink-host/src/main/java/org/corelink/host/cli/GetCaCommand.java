@@ -27,6 +27,11 @@ final class GetCaCommand extends HostCommand {
         Optional<CaCertificate> own =
                 isAsked ? Optional.empty() : context.store().ca(context.localNames());
         Optional<CaCertificate> found = own.isPresent() ? own : served(context);
+        if (found.isEmpty() && context.ownContainer().isPresent()) {
+            terminal.printError("There is no CA yet. CoreLink creates it when the container starts. On the host, see"
+                    + " its log: " + context.ownContainer().get().command("logs"));
+            return ExitCode.FAILED;
+        }
         if (found.isEmpty()) {
             terminal.printError("There is no CA in " + context.folder()
                     + " yet. It is created at the first start: corelink --start, or corelink --serve. If a console"
@@ -47,15 +52,26 @@ final class GetCaCommand extends HostCommand {
         terminal.print("CA certificate " + ca.file());
         terminal.print("Valid until    " + end);
         terminal.print("SHA-256        " + ca.fingerprint());
-        advice(ca.file()).lines().forEach(terminal::print);
+        Path copy = Path.of("corelink-ca.crt");
+        Optional<OwnContainer> container = context.ownContainer();
+        container.ifPresent(inside -> {
+            terminal.print("");
+            terminal.print("The file is in the container. To copy it to the host, run there:");
+            terminal.print("  " + inside.copyCommand(ca.file(), copy));
+        });
+        advice(container.isPresent() ? copy : ca.file()).lines().forEach(terminal::print);
         return ExitCode.DONE;
+    }
+
+    private int port(CommandContext context) throws InterruptedException {
+        return port.number != null
+                ? port.number
+                : new ClusterAccess(context).containerPort().orElse(ClusterAccess.HTTPS);
     }
 
     /** The CA that the running console serves. Other users cannot read the data folder of a service. */
     private Optional<CaCertificate> served(CommandContext context) throws IOException, InterruptedException {
-        int number = port.number != null
-                ? port.number
-                : new ClusterAccess(context).containerPort().orElse(ClusterAccess.HTTPS);
+        int number = port(context);
         Host host = context.host();
         Optional<ServedCa> served = ServedCa.at(number, host);
         if (served.isEmpty()) {
@@ -70,7 +86,7 @@ final class GetCaCommand extends HostCommand {
 
     /** Browsers do not accept a service with the CA of a user who has run a console before. */
     private void warnAboutOther(CaCertificate own, CommandContext context) throws InterruptedException {
-        ServedCa.at(port.number == null ? ClusterAccess.HTTPS : port.number, context.host())
+        ServedCa.at(port(context), context.host())
                 .filter(served -> !served.certificate()
                         .getPublicKey()
                         .equals(own.certificate().getPublicKey()))

@@ -28,6 +28,9 @@ public interface Host {
     /** The name of the program for examples that users copy, such as {@code "./corelink"} in a clone. */
     String command();
 
+    /** Whether this is an NVIDIA Jetson. */
+    boolean isJetson();
+
     /** The settings file for all users of this host. */
     Path systemConfig();
 

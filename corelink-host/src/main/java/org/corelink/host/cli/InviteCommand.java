@@ -79,7 +79,7 @@ final class InviteCommand extends HostCommand {
             return ExitCode.FAILED;
         }
         if (sealing.isNew()) {
-            SealCommand.print(sealing, terminal);
+            SealCommand.print(sealing, context);
         }
         int ca = caPort.ofRunning(this, context, store, names);
         JoinToken token = JoinToken.random(new SecureRandom());
@@ -110,6 +110,10 @@ final class InviteCommand extends HostCommand {
                             .text("validUntil", end)));
                 } else {
                     print(line, addresses, terminal);
+                    context.ownContainer()
+                            .ifPresent(container ->
+                                    terminal.print("If the joining node runs the image too, put this after the |: "
+                                            + container.command("exec -i")));
                     printGossipPort(context);
                 }
                 awaitNodes(server, joined, terminal);

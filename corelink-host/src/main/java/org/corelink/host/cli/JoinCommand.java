@@ -56,6 +56,9 @@ final class JoinCommand extends HostCommand {
         if (token.isEmpty()) {
             terminal.printError("The token is invalid. Paste the complete line that corelink --invite has printed, or"
                     + " enter the 32 digits after \"echo\".");
+            context.ownContainer()
+                    .ifPresent(own -> terminal.printError(
+                            "The token only reaches the container with the option -i: " + own.command("exec -i")));
             return ExitCode.USAGE;
         }
         Enrolment enrolment = store.enrolment(names);
@@ -65,11 +68,13 @@ final class JoinCommand extends HostCommand {
         enrolment.adopt(joined.inviter(), joined.pair());
         enrolment.saveCaServer(ca.toString());
         terminal.print("This node has joined the cluster of " + joined.inviter() + " as " + names.name() + ".");
-        SealCommand.print(new Sealing(joined.keyring(), joined.mode(), keys.file(), false), terminal);
+        SealCommand.print(new Sealing(joined.keyring(), joined.mode(), keys.file(), false), context);
         terminal.print("Its certificate is now from the CA of " + joined.inviter()
                 + ", which every browser needs: corelink --get-ca");
         terminal.print("Keys and certificate are renewed at " + ca
-                + " while corelink --serve or corelink --agent runs on both nodes.");
+                + (context.ownContainer().isPresent()
+                        ? " while CoreLink runs on both nodes."
+                        : " while corelink --serve or corelink --agent runs on both nodes."));
         return ExitCode.DONE;
     }
 }

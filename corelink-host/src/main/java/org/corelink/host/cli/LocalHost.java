@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.auth.pam.PamCommand.ClassPathEntry;
+import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.MulticastCheck;
@@ -40,6 +41,14 @@ public final class LocalHost extends HostProbe implements Host {
     @Override
     public String command() {
         return System.getProperty("corelink.command", "corelink");
+    }
+
+    /** NVIDIA's Container Toolkit looks at the same files. */
+    @Override
+    public boolean isJetson() {
+        return Files.exists(Path.of("/etc/nv_tegra_release"))
+                || ProcFiles.read(Path.of("/sys/devices/soc0/family"))
+                        .regionMatches(true, 0, "tegra", 0, "tegra".length());
     }
 
     @Override

@@ -15,6 +15,9 @@ final class LogsCommand extends HostCommand {
 
     @Override
     ExitCode run(CommandContext context) throws DockerException, InterruptedException {
+        if (context.refusesInContainer(follow ? "logs --follow" : "logs")) {
+            return ExitCode.FAILED;
+        }
         Docker docker = context.docker();
         Terminal terminal = context.terminal();
         if (docker.state().isEmpty()) {

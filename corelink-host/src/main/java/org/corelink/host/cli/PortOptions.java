@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.corelink.files.FileErrors;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.HostNames;
@@ -41,7 +42,7 @@ final class PortOptions {
                     PrivateFile.replace(file, (number + "\n").getBytes(StandardCharsets.US_ASCII));
                 }
             } catch (IOException e) {
-                terminal.printError("The port of the CA cannot be stored (" + e
+                terminal.printError("The port of the CA cannot be stored (" + FileErrors.describe(e)
                         + "). Name it in each corelink --invite and" + " --rotate-keys: --ca-port " + number);
             }
         }

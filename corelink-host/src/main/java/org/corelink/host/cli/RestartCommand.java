@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.corelink.host.certificates.CaCertificate;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.machine.ContainerState;
+import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.Docker;
 import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.terminal.Terminal;
@@ -14,6 +15,9 @@ import org.corelink.host.terminal.Terminal;
 final class RestartCommand extends HostCommand {
     @Override
     ExitCode run(CommandContext context) throws IOException, StoreException, DockerException, InterruptedException {
+        if (context.refusesInContainer("restart")) {
+            return ExitCode.FAILED;
+        }
         Docker docker = context.docker();
         Terminal terminal = context.terminal();
         Host host = context.host();
@@ -21,7 +25,14 @@ final class RestartCommand extends HostCommand {
         if (found.isEmpty()) {
             return context.notRunning();
         }
+        if (!new ContainerConsent(context).allows("restart", found.get())) {
+            return ExitCode.FAILED;
+        }
         docker.restart();
+        if (found.get().origin() != Origin.START) {
+            terminal.print("The container was restarted. To see whether it is healthy: corelink --status");
+            return ExitCode.DONE;
+        }
         Integer port = found.get().port();
         Path folder = context.folder();
         Optional<CaCertificate> ca = context.store().ca(context.localNames());

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.corelink.files.ShellWord;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
@@ -27,11 +28,22 @@ final class RestoreCommand extends HostCommand {
     ExitCode run(CommandContext context) throws IOException, StoreException, InterruptedException {
         Path folder = context.folder();
         Terminal terminal = context.terminal();
+        Optional<OwnContainer> container = context.ownContainer();
+        boolean hasNode = Files.exists(folder.resolve("ca")) || Files.exists(folder.resolve("nodes"));
+        if (container.isPresent() && (hasNode || !Files.isReadable(source))) {
+            terminal.printError((hasNode
+                            ? "The volume already has the keys of a node, and a backup needs an empty one."
+                            : source + " can't be read in the container.")
+                    + " On the host, before you create the container, run this in the directory of the backup, with"
+                    + " the name of a new volume if corelink is in use:");
+            terminal.printProgress("  " + container.get().restoreCommand(backupName()));
+            return ExitCode.FAILED;
+        }
         if (!Files.isReadable(source)) {
             terminal.printError(source + " cannot be read. Choose a file of corelink --backup, or a data folder.");
             return ExitCode.FAILED;
         }
-        if (Files.exists(folder.resolve("ca")) || Files.exists(folder.resolve("nodes"))) {
+        if (hasNode) {
             terminal.printError(
                     folder + " already has the keys of a node. Restore to a different folder: --data DIR. Or move this"
                             + " folder away first: mv " + ShellWord.of(folder) + " " + ShellWord.of(folder + ".old"));
@@ -60,9 +72,17 @@ final class RestoreCommand extends HostCommand {
         HostNames host = context.names();
         store.setOwners(host);
         store.dataFolder(host);
-        terminal.print("Restored in " + folder + ". Start CoreLink: corelink --serve, or corelink --start");
+        terminal.print("Restored in " + folder + ". "
+                + (container.isPresent()
+                        ? "Now create the container with this volume."
+                        : "Start CoreLink: corelink --serve, or corelink --start"));
         terminal.print("Do not start it on the previous host too, because two hosts cannot be the same node.");
         return ExitCode.DONE;
+    }
+
+    /** The name of the backup on the host. Where it is mounted, that is unknown. */
+    private Path backupName() {
+        return Files.exists(source) ? Path.of("corelink-backup.tar.gz") : source.getFileName();
     }
 
     /** Each folder belongs to the owner of the one above. */

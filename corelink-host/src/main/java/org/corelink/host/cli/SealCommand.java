@@ -25,7 +25,7 @@ final class SealCommand extends HostCommand {
         HostNames names = context.localNames();
         CertificateStore store = context.announcedStore();
         Sealing sealing = store.groupKeys(names).seal(mode);
-        print(sealing, terminal);
+        print(sealing, context);
         terminal.print(
                 switch (sealing.mode()) {
                     case MIXED ->
@@ -37,7 +37,8 @@ final class SealCommand extends HostCommand {
         return ExitCode.DONE;
     }
 
-    static void print(Sealing sealing, Terminal terminal) {
+    static void print(Sealing sealing, CommandContext context) {
+        Terminal terminal = context.terminal();
         terminal.print((sealing.isNew() ? "New keys   " : "Keys       ") + sealing.file() + ", epoch "
                 + sealing.keyring().current().epoch());
         terminal.print(
@@ -48,6 +49,9 @@ final class SealCommand extends HostCommand {
                     case MIXED -> "nodes of both formats see this node; nodes of the open format are marked unverified";
                     case SEALED -> "hosts without these keys can neither read nor change it";
                 });
-        terminal.print("This applies after the next start: corelink --restart, or stop and start corelink --serve.");
+        terminal.print("This applies after the next start"
+                + context.ownContainer()
+                        .map(own -> ". On the host, run: " + own.command("restart"))
+                        .orElse(": corelink --restart, or stop and start corelink --serve."));
     }
 }

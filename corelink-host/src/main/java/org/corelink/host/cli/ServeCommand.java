@@ -16,6 +16,7 @@ import org.corelink.host.enrolment.RenewalAgent;
 import org.corelink.host.enrolment.StoreEviction;
 import org.corelink.host.machine.Finding;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
+import org.corelink.host.machine.ImageServer;
 import org.corelink.host.machine.Prerequisites;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.server.ServerConfig;
@@ -119,7 +120,16 @@ final class ServeCommand extends HostCommand {
             }
             console.gossip().reportUnusedInterfaces(host, terminal);
             console.saveIfAsked(this, context);
-            terminal.print("Sign in with an account of this node. Ctrl-C ends CoreLink.");
+            Optional<OwnContainer> container = context.ownContainer();
+            if (container.isPresent()) {
+                Path ca = certificate.current().resolve("ca.crt");
+                String path = config.settings().access().path().text();
+                container.get().announce(new ImageServer(server.port(), path, config.data(), ca));
+            }
+            terminal.print("Sign in with an account of this node. "
+                    + container
+                            .map(own -> "To stop CoreLink: " + own.command("stop"))
+                            .orElse("Ctrl-C ends CoreLink."));
             caPort.store(config.data(), terminal);
             try (RenewalAgent agent = new RenewalAgent(store, names, host::attachments, host.clock(), caPort.number)) {
                 agent.start();

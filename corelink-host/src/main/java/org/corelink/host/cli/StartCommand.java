@@ -53,8 +53,12 @@ final class StartCommand extends HostCommand {
         Host host = context.host();
         Docker docker = context.docker();
         Optional<SiteCertificate> site = console.certificate().read();
-        if (isBlocked(context)) {
+        if (context.refusesInContainer("restart") || isBlocked(context)) {
             return ExitCode.PREREQUISITE_MISSING;
+        }
+        Optional<ContainerState> replaced = docker.state();
+        if (replaced.isPresent() && !new ContainerConsent(context).allowsReplacing(replaced.get())) {
+            return ExitCode.FAILED;
         }
         // Before the build, which takes minutes.
         CertificateStore store = context.announcedStore();
@@ -67,8 +71,8 @@ final class StartCommand extends HostCommand {
         NodeCertificate certificate = store.ensure(names);
         console.certificate().copy(store, names);
         requireKeys(console.settings().gossip().mode(), store.groupKeys(names));
-        Path data = dataFolder(context, store, names, build.get().image());
-        docker.start(spec(host, build.get().image(), names, certificate, data));
+        Path data = dataFolder(context, store, names, build.get().image(), replaced);
+        docker.start(spec(context, build.get().image(), names, certificate, data), replaced);
         if (!new ConsoleWait(terminal, host, docker)
                 .isServed(container.port, certificate.ca().file())) {
             return ExitCode.FAILED;
@@ -108,7 +112,12 @@ final class StartCommand extends HostCommand {
     }
 
     /** The data folder, with the files from the volume of an earlier release. */
-    private static Path dataFolder(CommandContext context, CertificateStore store, HostNames names, String image)
+    private static Path dataFolder(
+            CommandContext context,
+            CertificateStore store,
+            HostNames names,
+            String image,
+            Optional<ContainerState> replaced)
             throws IOException, StoreException, DockerException, InterruptedException {
         Docker docker = context.docker();
         Path data = store.dataFolder(names);
@@ -116,7 +125,7 @@ final class StartCommand extends HostCommand {
         if (!volume.isDue(data)) {
             return data;
         }
-        boolean wasRunning = docker.state().filter(ContainerState::running).isPresent();
+        boolean wasRunning = replaced.filter(ContainerState::running).isPresent();
         if (wasRunning) {
             // The container writes to the volume until it ends.
             docker.stop();
@@ -163,9 +172,10 @@ final class StartCommand extends HostCommand {
         }
     }
 
-    private ContainerSpec spec(Host host, String imageName, HostNames names, NodeCertificate certificate, Path data)
-            throws IOException {
-        int owner = host.ownerOf(certificate.privateKey());
+    private ContainerSpec spec(
+            CommandContext context, String imageName, HostNames names, NodeCertificate certificate, Path data)
+            throws IOException, InterruptedException {
+        int owner = context.host().ownerOf(certificate.privateKey());
         return new ContainerSpec(
                 imageName,
                 owner == 0 ? ContainerSpec.UNUSED_ID : owner,
@@ -173,13 +183,17 @@ final class StartCommand extends HostCommand {
                 data,
                 names.name(),
                 container.port,
-                gpus(),
+                gpus(context),
                 console.settings());
     }
 
-    private GpuAccess gpus() {
+    private GpuAccess gpus(CommandContext context) throws InterruptedException {
         if (container.noGpu) {
             return GpuAccess.NONE;
+        }
+        // Without that runtime, Docker can still have the GPU by CDI.
+        if (context.host().isJetson() && context.docker().hasNvidiaRuntime()) {
+            return GpuAccess.NVIDIA_RUNTIME;
         }
         return GpuVendor.others().isEmpty() ? GpuAccess.NVIDIA : GpuAccess.OTHER;
     }

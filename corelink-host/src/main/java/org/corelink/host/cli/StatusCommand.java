@@ -1,29 +1,37 @@
 package org.corelink.host.cli;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
+import org.corelink.exec.Command;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.enrolment.Reenrolment;
 import org.corelink.host.machine.ContainerState;
+import org.corelink.host.machine.ContainerState.Identity;
+import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.Docker.DockerException;
+import org.corelink.host.machine.ImageServer;
+import org.corelink.server.Version;
 import org.corelink.shared.JsonFields;
 import picocli.CommandLine.Option;
 
 /** {@code --status}: shows whether the container runs. */
 final class StatusCommand extends HostCommand {
+    private static final String UNHEALTHY = "unhealthy";
+
     @Option(names = "--json", description = "Prints the result as JSON.")
     private boolean json;
 
     @Override
-    ExitCode run(CommandContext context) throws DockerException, InterruptedException {
+    ExitCode run(CommandContext context) throws IOException, DockerException, InterruptedException {
         if (!json) {
             // First, because a node with corelink --serve needs no Docker.
             warnAboutKeys(context);
         }
         Optional<ContainerState> state;
         try {
-            state = context.docker().state();
+            state = state(context);
         } catch (DockerException e) {
             if (!json) {
                 throw e;
@@ -38,9 +46,61 @@ final class StatusCommand extends HostCommand {
                 .print(
                         json
                                 ? JsonFields.toText(fields -> write(fields, state))
-                                : state.map(StatusCommand::sentence)
-                                        .orElse("There is no container of CoreLink on this host."));
+                                : state.map(StatusCommand::sentence).orElseGet(() -> absence(context)));
         return state.filter(ContainerState::running).isPresent() ? ExitCode.DONE : ExitCode.NOT_RUNNING;
+    }
+
+    private static Optional<ContainerState> state(CommandContext context)
+            throws IOException, DockerException, InterruptedException {
+        Optional<OwnContainer> own = context.ownContainer().filter(container -> !container.isFromStart());
+        Optional<ContainerState> state = own.isPresent()
+                ? fromInside(own.get(), context)
+                : context.docker().state();
+        if (state.isPresent() && state.get().origin() == Origin.OTHER) {
+            context.terminal().printError(ContainerConsent.describe(state.get()));
+            return Optional.empty();
+        }
+        if (state.isEmpty()
+                || state.get().origin() == Origin.START
+                || !state.get().running()) {
+            return state;
+        }
+        // There are many ways to give GPUs to docker run, so the server knows best.
+        ContainerState found = state.get();
+        return UNHEALTHY.equals(found.health())
+                ? state
+                : new ClusterAccess(context).hasGpus().map(found::withGpus).or(() -> state);
+    }
+
+    /** Empty until the server has started. */
+    private static Optional<ContainerState> fromInside(OwnContainer container, CommandContext context)
+            throws IOException, InterruptedException {
+        Optional<ImageServer> server = container.server();
+        if (server.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isHealthy = context.runner()
+                .run(Command.of(container.healthCheck().toString()))
+                .isSuccess();
+        return Optional.of(new ContainerState(
+                true,
+                "running",
+                isHealthy ? "healthy" : UNHEALTHY,
+                container.serverStart().toString(),
+                "",
+                Version.CURRENT,
+                server.get().port(),
+                server.get().path(),
+                Files.exists(container.root().resolve("dev/nvidiactl")),
+                0,
+                0,
+                new Identity("", Origin.IMAGE, null)));
+    }
+
+    private static String absence(CommandContext context) {
+        return context.ownContainer()
+                .map(own -> "CoreLink has not started yet. On the host, see its log: " + own.command("logs"))
+                .orElse("There is no container of CoreLink on this host.");
     }
 
     private void warnAboutKeys(CommandContext context) {

@@ -2,6 +2,7 @@ package org.corelink.host.cli;
 
 import java.util.Optional;
 import org.corelink.host.machine.ContainerState;
+import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.Docker;
 import org.corelink.host.machine.Docker.DockerException;
 
@@ -9,6 +10,9 @@ import org.corelink.host.machine.Docker.DockerException;
 final class StopCommand extends HostCommand {
     @Override
     ExitCode run(CommandContext context) throws DockerException, InterruptedException {
+        if (context.refusesInContainer("stop")) {
+            return ExitCode.FAILED;
+        }
         Docker docker = context.docker();
         Optional<ContainerState> state = docker.state();
         if (state.isEmpty()) {
@@ -19,7 +23,14 @@ final class StopCommand extends HostCommand {
                     .printError(StatusCommand.sentence(state.get()) + " To start it again: corelink --restart");
             return ExitCode.NOT_RUNNING;
         }
+        if (!new ContainerConsent(context).allows("stop", state.get())) {
+            return ExitCode.FAILED;
+        }
         docker.stop();
+        if (state.get().origin() != Origin.START) {
+            context.terminal().print("The container was stopped.");
+            return ExitCode.DONE;
+        }
         context.terminal().print("CoreLink was stopped. Its log is still available: corelink --logs");
         return ExitCode.DONE;
     }

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.corelink.files.BlockingThreads;
+import org.corelink.files.FileErrors;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
 
@@ -99,7 +100,7 @@ final class TlsListener implements AutoCloseable {
                     "Port " + port + " is taken (" + e.getMessage() + "). Choose a different port: " + option + " N",
                     e);
         } catch (IOException e) {
-            throw new JoinException("Listening on port " + port + " failed: " + e, e);
+            throw new JoinException("Listening on port " + port + " failed: " + FileErrors.describe(e), e);
         }
     }
 

@@ -38,6 +38,8 @@ public record ContainerSpec(
     public enum GpuAccess {
         NONE,
         NVIDIA,
+        /** On a Jetson, NVIDIA's toolkit refuses {@code --gpus} unless its runtime starts the container. */
+        NVIDIA_RUNTIME,
         /** GPUs without a runtime in Docker. The console reads them from {@code /sys}. */
         OTHER
     }
@@ -77,7 +79,10 @@ public record ContainerSpec(
         List<String> argv = new ArrayList<>(List.of("run", "--detach", "--name", NAME));
         // Multicast, the network links and the time service are only available in the network of the host.
         argv.addAll(List.of("--network", "host"));
-        if (gpus == GpuAccess.NVIDIA) {
+        if (gpus == GpuAccess.NVIDIA_RUNTIME) {
+            argv.addAll(List.of("--runtime", "nvidia"));
+        }
+        if (gpus == GpuAccess.NVIDIA || gpus == GpuAccess.NVIDIA_RUNTIME) {
             argv.addAll(List.of("--gpus", "all"));
         }
         if (gpus != GpuAccess.NONE) {

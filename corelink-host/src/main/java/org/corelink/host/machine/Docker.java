@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import org.corelink.exec.Command;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
+import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.ImageBuild.ImageLabels;
 
 /**
@@ -22,6 +23,9 @@ public final class Docker {
 
     /** Program in the image that prints a token. */
     private static final String API_TOKEN = "/opt/corelink/api-token";
+
+    /** For {@code docker info}: the names of the runtimes, with spaces between them. */
+    static final String RUNTIMES = "{{range $n, $r := .Runtimes}}{{$n}} {{end}}";
 
     private static final Duration QUERY_TIME = Duration.ofSeconds(20);
     private static final Duration BUILD_TIME = Duration.ofMinutes(30);
@@ -47,7 +51,11 @@ public final class Docker {
     public Optional<ContainerState> state() throws DockerException, InterruptedException {
         ProgramResult result = run(QUERY_TIME, "container", "inspect", "--format", ContainerState.FORMAT, name());
         if (result.isSuccess()) {
-            return ContainerState.parse(result.text());
+            Optional<ContainerState> state = ContainerState.parse(result.text());
+            if (state.isEmpty() || !state.get().running() || state.get().origin() != Origin.IMAGE) {
+                return state;
+            }
+            return imageServer().map(state.get()::at).or(() -> state);
         }
         // The error message depends on the version of Docker. An empty list does not.
         ProgramResult list =
@@ -123,12 +131,15 @@ public final class Docker {
     }
 
     /**
-     * Creates and starts the container. Replaces an existing one.
+     * Creates and starts the container.
      *
+     * @param replaced the container that may be removed for it. Docker refuses if another one has taken the name since
      * @throws DockerException if that fails
      */
-    public void start(ContainerSpec spec) throws DockerException, InterruptedException {
-        if (state().isPresent()) {
+    public void start(ContainerSpec spec, Optional<ContainerState> replaced)
+            throws DockerException, InterruptedException {
+        if (replaced.isPresent()
+                && state().map(ContainerState::identity).equals(replaced.map(ContainerState::identity))) {
             stop();
             require(run(STOP_TIME, "container", "rm", "--force", name()));
         }
@@ -190,9 +201,10 @@ public final class Docker {
      */
     void copyFromVolume(String volume, String folder, String image, Path target)
             throws DockerException, InterruptedException {
-        String reader = name() + "-volume";
-        run(STOP_TIME, "container", "rm", "--force", reader);
-        require(run(START_TIME, "container", "create", "--name", reader, "--volume", volume + ":/volume:ro", image));
+        // Without a name, which could be that of somebody's container.
+        ProgramResult created = run(START_TIME, "container", "create", "--volume", volume + ":/volume:ro", image);
+        require(created);
+        String reader = created.text();
         try {
             ProgramResult copied =
                     run(START_TIME, "container", "cp", reader + ":/volume/" + folder + "/.", target.toString());
@@ -208,6 +220,27 @@ public final class Docker {
     public Optional<String> apiToken() throws InterruptedException {
         ProgramResult result = run(QUERY_TIME, "container", "exec", name(), API_TOKEN);
         return Optional.of(result.text()).filter(text -> result.isSuccess() && !text.isEmpty());
+    }
+
+    /** The CA certificate of a {@code docker run} container, in PEM; empty while it starts, and for images of earlier releases. */
+    public Optional<String> imageCa() throws InterruptedException {
+        Optional<ImageServer> server = imageServer();
+        return server.isEmpty() ? Optional.empty() : read(server.get().ca().toString());
+    }
+
+    private Optional<ImageServer> imageServer() throws InterruptedException {
+        return read("/" + ImageServer.FILE).flatMap(ImageServer::parse);
+    }
+
+    /** A file in the running container; empty if it can't be read. */
+    private Optional<String> read(String file) throws InterruptedException {
+        ProgramResult result = run(QUERY_TIME, "container", "exec", name(), "cat", file);
+        return Optional.of(result.text()).filter(text -> result.isSuccess() && !text.isEmpty());
+    }
+
+    public boolean hasNvidiaRuntime() throws InterruptedException {
+        ProgramResult runtimes = run(QUERY_TIME, "info", "--format", RUNTIMES);
+        return List.of(runtimes.text().split(" ", -1)).contains("nvidia");
     }
 
     private ProgramResult run(Duration time, String... arguments) throws InterruptedException {

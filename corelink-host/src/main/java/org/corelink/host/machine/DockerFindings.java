@@ -10,7 +10,9 @@ import org.corelink.host.machine.HostFacts.ProcessFacts;
 /** Checks whether Docker is installed, new enough, and usable by this user. */
 final class DockerFindings {
     private static final String SUBJECT = "Docker";
-    private static final Pattern VERSION = Pattern.compile("(\\d{1,4})\\.(\\d{1,4}).*");
+    private static final Pattern VERSION = Pattern.compile("v?(\\d{1,4})\\.(\\d{1,4}).*");
+
+    private static final Pattern PODMAN_VERSION = Pattern.compile("[2-9]\\.\\d");
 
     /** The version of Ubuntu 20.04, and the first with {@code --gpus} and cgroup 2. */
     private static final int OLDEST_MAJOR = 20;
@@ -21,7 +23,7 @@ final class DockerFindings {
 
     static List<Finding> of(HostFacts facts) {
         HostFacts.DockerFacts docker = facts.docker();
-        if (docker.client().text().toLowerCase(Locale.ROOT).contains("podman")) {
+        if (isPodman(docker)) {
             return List.of(Finding.fail(
                     SUBJECT,
                     "The command docker starts Podman, which --start does not support.",
@@ -30,13 +32,19 @@ final class DockerFindings {
         return List.of(docker.isAnswering() ? version(docker.version().text()) : failure(docker, facts.process()));
     }
 
+    /** Podman doesn't name itself behind a link called docker, or behind Docker's client. But Docker went from version 1 to 17. */
+    private static boolean isPodman(HostFacts.DockerFacts docker) {
+        return docker.client().text().toLowerCase(Locale.ROOT).contains("podman")
+                || PODMAN_VERSION.matcher(docker.version().text()).lookingAt();
+    }
+
     /** Builds of distributions and of developers have versions such as {@code master} and {@code 0.0.0}; they are new enough. */
     private static Finding version(String text) {
         String version = text.lines().findFirst().orElse("");
         Matcher numbers = VERSION.matcher(version);
         return numbers.matches() && isOld(Integer.parseInt(numbers.group(1)), Integer.parseInt(numbers.group(2)))
                 ? Finding.fail(SUBJECT, "Docker " + version + " is older than 20.10.", "Upgrade Docker.")
-                : Finding.ok(SUBJECT, version + " answers");
+                : Finding.ok(SUBJECT, (version.isEmpty() ? "A build without a version" : version) + " answers");
     }
 
     private static boolean isOld(int major, int minor) {

@@ -80,8 +80,11 @@ public record HostFacts(
             CLOSED
         }
 
+        /** Some clients exit with 0 and print nothing without a daemon. A daemon without a version still has runtimes. */
         boolean isAnswering() {
-            return version.isSuccess() && !version.text().isEmpty();
+            return version.isSuccess()
+                    && (!version.text().isEmpty()
+                            || (runtimes.isSuccess() && !runtimes.text().isEmpty()));
         }
     }
 

@@ -78,9 +78,8 @@ public final class HostSurvey {
     }
 
     private DockerFacts docker(String container) throws InterruptedException {
-        ProgramResult version = runner.run(Command.of("docker", "version", "--format", "{{.Server.Version}}"));
-        ProgramResult runtimes =
-                runner.run(Command.of("docker", "info", "--format", "{{range $n, $r := .Runtimes}}{{$n}} {{end}}"));
+        ProgramResult version = version();
+        ProgramResult runtimes = runner.run(Command.of("docker", "info", "--format", Docker.RUNTIMES));
         ProgramResult client = runner.run(Command.of("docker", "--version"));
         ProgramResult cdi = runner.run(Command.of("docker", "info", "--format", "{{range .CDISpecDirs}}{{.}} {{end}}"));
         ProgramResult running = runner.run(Command.of(
@@ -96,6 +95,14 @@ public final class HostSurvey {
                         .within(DRIVER_TIME))
                 : null;
         return new DockerFacts(version, runtimes, cdi, client, socket(), inside);
+    }
+
+    /** An engine that was built without a release number can leave one of the two fields empty. */
+    private ProgramResult version() throws InterruptedException {
+        ProgramResult version = runner.run(Command.of("docker", "version", "--format", "{{.Server.Version}}"));
+        return version.isSuccess() && version.text().isEmpty()
+                ? runner.run(Command.of("docker", "info", "--format", "{{.ServerVersion}}"))
+                : version;
     }
 
     /** The permissions of the daemon's socket. They are more reliable than the error messages of the client. */

@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import org.corelink.files.FileErrors;
 import org.corelink.host.terminal.ClusterTable.Look;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.TopScreen.ScreenData;
@@ -78,7 +79,8 @@ public final class Top {
                 Terminal terminal = terminal()) {
             new Top(terminal, poller, node, colours).show(TopState.of(selection));
         } catch (IOException e) {
-            throw new ConsoleException(ConsoleException.Cause.ERROR, "The terminal has failed: " + e);
+            throw new ConsoleException(
+                    ConsoleException.Cause.ERROR, "The terminal has failed: " + FileErrors.describe(e));
         }
     }
 

@@ -52,6 +52,7 @@ class CommandLineCompatibilityTest {
         2026-11-26T10:00:00Z
         sha256:ab
         1.2.3
+        CORELINK_UID=1000
         CORELINK_PORT=8443
 
         0 0

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.corelink.exec.ProgramRunner;
 import org.corelink.host.machine.FixedFacts;
 import org.corelink.host.machine.ImageBuild;
 import org.corelink.host.machine.RecordingRunner;
@@ -13,6 +14,8 @@ import org.corelink.server.Version;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that need Docker, against a Docker that only answers. */
 class ContainerCommandsTest {
@@ -23,6 +26,7 @@ class ContainerCommandsTest {
         2026-11-26T10:00:00Z
         sha256:ab
         1.2.3
+        CORELINK_UID=1000
         CORELINK_PORT=8443
 
 
@@ -101,6 +105,100 @@ class ContainerCommandsTest {
         assertThat(runner.commands.stream().filter(line -> line.matches("docker (container (stop|rm)|run) .*")))
                 .extracting(line -> line.replaceFirst("( corelink| --detach).*", ""))
                 .containsExactly("docker container stop", "docker container rm --force", "docker run");
+    }
+
+    private List<String> changes() {
+        return runner.commands.stream()
+                .filter(line -> line.matches("docker (container (stop|rm|restart)|run) .*"))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        CORELINK_WEBAPP=/war                                                    | --start   | docker stop corelink && docker rm corelink
+        CORELINK_WEBAPP=/war                                                    | --stop    | docker stop corelink
+        CORELINK_WEBAPP=/war                                                    | --restart | docker restart corelink
+        CORELINK_WEBAPP=/war;CORELINK_UID=1000;label com.docker.compose.project | --start   | docker rm corelink
+        POSTGRES_DB=corelink                                                    | --start   | docker rename corelink NEW-NAME
+        POSTGRES_DB=corelink                                                    | --stop    | docker stop corelink
+        CORELINK_UID=1000;mount /certificates /home/ben/.corelink/nodes/alpha   | --start   | --data /home/ben/.corelink
+        """)
+    void foreignContainerIsOnlyChangedAfterAYes(String facts, String command, String nextStep) {
+        runner.answer("docker container inspect", RUNNING.replace("CORELINK_UID=1000", facts.replace(';', '\n')));
+        assertThat(run(command)).isEqualTo(ExitCode.FAILED);
+        assertThat(terminal.questions).hasSize(1);
+        assertThat(terminal.allProblems()).contains("Nothing was changed", nextStep);
+        assertThat(changes()).isEmpty();
+        assertThat(home).isEmptyDirectory();
+
+        terminal.yes = true;
+        assertThat(run(command)).isEqualTo(ExitCode.DONE);
+        assertThat(changes()).isNotEmpty();
+    }
+
+    @Test
+    void containerOfThisDataDirectoryIsReplacedWithoutAQuestion() throws Exception {
+        Path link = Files.createSymbolicLink(application.resolve("link"), Files.createDirectory(home.resolve("data")));
+        runner.answer(
+                "docker container inspect",
+                RUNNING.replace("CORELINK_PORT", "mount /certificates " + link + "/nodes/alpha\nCORELINK_PORT"));
+        run("--start", "--data", home.resolve("data").toString());
+        assertThat(terminal.questions).isEmpty();
+    }
+
+    @Test
+    void containerThatAppearsDuringTheBuildIsNotRemoved() {
+        runner.fail("docker container inspect", "No such container").fail("docker run", "The name is already in use");
+        ProgramRunner appearing = (command, lines) -> {
+            if (command.argv().contains("build")) {
+                runner.answer("docker container inspect", RUNNING);
+            }
+            return runner.run(command, lines);
+        };
+        Host host = new FixedHost(home, true, Optional.of(application));
+        assertThat(new CommandLineInterface(terminal, host, new RecordingStarter(), appearing).run("--start"))
+                .isEqualTo(ExitCode.FAILED);
+        assertThat(changes()).singleElement().asString().startsWith("docker run");
+    }
+
+    @Test
+    void containerOfAnotherProgramIsNotCoreLink() {
+        runner.answer("docker container inspect", RUNNING.replace("CORELINK_UID=1000", "POSTGRES_DB=corelink"));
+        assertThat(run("--status")).isEqualTo(ExitCode.NOT_RUNNING);
+        assertThat(terminal.allProblems()).contains("isn't from CoreLink's image");
+    }
+
+    @Test
+    void jetsonGetsTheRuntimeOfNvidiaIfDockerHasIt() throws Exception {
+        runner.answer("docker info", "io.containerd.runc.v2 nvidia runc ");
+        run("--start");
+        Files.createFile(Files.createDirectory(home.resolve("etc")).resolve("nv_tegra_release"));
+        run("--start");
+        runner.answer("docker info", "runc ");
+        run("--start");
+        assertThat(runner.commandsOf("docker run"))
+                .allMatch(line -> line.contains("--gpus all --pid host"))
+                .extracting(line -> line.contains("--runtime nvidia"))
+                .containsExactly(false, true, false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--stop, .dockerenv, docker stop corelink",
+        "--restart, .dockerenv, docker restart corelink",
+        "--start, .dockerenv, docker restart corelink",
+        "--logs-follow, .dockerenv, docker logs --follow corelink",
+        "--logs, run/.containerenv, sudo podman logs corelink"
+    })
+    void insideTheImageCommandsOfDockerAreNamedForTheHost(String command, String marker, String advice)
+            throws Exception {
+        Path inside = Files.createDirectories(application.resolve("opt/corelink"));
+        Files.createFile(inside.resolve("entrypoint"));
+        Files.createDirectory(application.resolve("run"));
+        Files.createFile(application.resolve(marker));
+        assertThat(run(new FixedHost(home, true, Optional.of(inside)), command)).isNotEqualTo(ExitCode.DONE);
+        assertThat(terminal.allProblems()).endsWith("On the host, run: " + advice);
+        assertThat(runner.commands).isEmpty();
     }
 
     @Test

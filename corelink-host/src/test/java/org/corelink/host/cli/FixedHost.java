@@ -1,6 +1,7 @@
 package org.corelink.host.cli;
 
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -39,6 +40,11 @@ record FixedHost(Path home, boolean root, Optional<Path> application, HostFacts 
     @Override
     public String command() {
         return "./corelink";
+    }
+
+    @Override
+    public boolean isJetson() {
+        return Files.exists(home.resolve("etc/nv_tegra_release"));
     }
 
     @Override

@@ -36,6 +36,7 @@ class ShowClusterTest {
         2026-11-23T07:00:00Z
         sha256:1
         0.02.0
+        CORELINK_UID=1000
         CORELINK_PORT=8443
 
         0 0

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.corelink.host.machine.ContainerState.Identity;
+import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.machine.ImageBuild.ImageContent;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,6 +24,7 @@ class DockerTest {
         sha256:ab
         1.2.3
         PATH=/bin
+        CORELINK_UID=1000
         CORELINK_PORT=8443
         CORELINK_PATH=/corelink
 
@@ -58,7 +61,32 @@ class DockerTest {
                         "/corelink",
                         true,
                         0,
-                        0));
+                        0,
+                        new Identity("", Origin.START, null)));
+    }
+
+    @Test
+    void serverOfDockerRunTellsItsAddressOrElseItsArgumentsDo() throws Exception {
+        runner.answer(
+                "docker container inspect",
+                RUNNING.replace("CORELINK_UID=1000", "CORELINK_WEBAPP=/opt/corelink/war")
+                        .replace("\ngpus", "arguments --ca-port 1 --port=9443 --path /gpu\n"));
+        assertThat(docker.state().orElseThrow())
+                .extracting(ContainerState::origin, ContainerState::port, ContainerState::path, ContainerState::gpus)
+                .containsExactly(Origin.IMAGE, 9_443, "/gpu", false);
+        runner.answer(
+                "docker container exec corelink cat /run/corelink.server",
+                new ImageServer(41_234, "", Path.of("/data"), Path.of("/ca.crt")).text());
+        assertThat(docker.state().orElseThrow())
+                .extracting(ContainerState::port, ContainerState::path)
+                .containsExactly(41_234, "");
+    }
+
+    @Test
+    void oldVolumeIsReadWithoutRemovingAContainerOfSomebodyElse() throws Exception {
+        runner.answer("docker container", "").answer("docker container create", "0123abcd\n");
+        docker.copyFromVolume("corelink-data", "node", "corelink:1.2.3", folder);
+        assertThat(runner.commandsOf("docker container rm")).containsExactly("docker container rm --force 0123abcd");
     }
 
     @Test
