@@ -130,6 +130,11 @@ final class GpuJson {
                 .text("type", EnumWords.of(process.type()))
                 .number("memoryUsedBytes", bytes(process.memoryMiB()))
                 .text("user", process.owner().user())
+                .flag(
+                        "userGuessed",
+                        process.owner().user() == null
+                                ? null
+                                : (Boolean) process.owner().isGuess())
                 .text("program", process.owner().program())
                 .number("runningSeconds", node.runningSeconds(process))
                 .text("container", process.owner().container());

@@ -16,6 +16,7 @@ import org.corelink.cluster.Meaning.Words;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuReading;
+import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.Unit;
 import org.corelink.node.NodeState;
 import org.corelink.problem.Problem;
@@ -459,6 +460,10 @@ public final class Column implements Comparable<Column> {
             return Cell.of(gpu.model());
         }
         String problem = row.node().state().gpuProblem();
+        GpuSample.Origin source = row.node().state().host().gpuSource();
+        if (GpuSample.NO_DEVICE.equals(problem) && source.detachedGpus() > 0) {
+            return Cell.of("no GPU: " + source.reason());
+        }
         return Cell.of(problem == null ? "no GPU" : "no GPU: " + problem);
     }
 

@@ -164,7 +164,9 @@ final class GpuCells {
     private static Cell processUsers(Row row) {
         List<String> users = row.users();
         if (!users.isEmpty()) {
-            return Cell.of(String.join(", ", users));
+            return Cell.of(users.stream()
+                    .map(user -> row.isGuessed(user) ? user + " (guess)" : user)
+                    .collect(Collectors.joining(", ")));
         }
         return row.availability()
                 .map(found ->

@@ -141,6 +141,14 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
                 .toList();
     }
 
+    /** Whether each process of this user on the GPU could belong to somebody else. */
+    boolean isGuessed(String user) {
+        return computing()
+                .map(GpuProcess::owner)
+                .filter(owner -> user.equals(owner.user()))
+                .allMatch(GpuProcess.Owner::isGuess);
+    }
+
     /** To whom the time of the GPU belongs: as {@link #users}, but the namespaces of pods. */
     public List<String> accounts() {
         return users().stream().map(Pods::account).distinct().toList();

@@ -295,7 +295,7 @@ public final class ReservationBook {
         return Instant.ofEpochSecond(time.getEpochSecond());
     }
 
-    /** Unknown processes count as use, and containers whose person is unknown. */
+    /** Unknown processes count as use, and those whose user is unknown or only a guess. */
     private boolean isUsed(Reservation reservation) {
         return gpus.stream()
                 .filter(gpu -> reservation.gpus().contains(gpu.index()))
@@ -306,7 +306,9 @@ public final class ReservationBook {
         return processes == null
                 || processes.stream()
                         .filter(process -> process.type() != GpuProcess.Type.GRAPHICS)
-                        .map(process -> process.owner().user())
-                        .anyMatch(owner -> user.equals(owner) || (owner != null && UserName.isContainer(owner)));
+                        .map(GpuProcess::owner)
+                        .anyMatch(owner -> user.equals(owner.user())
+                                || owner.isGuess()
+                                || (owner.user() != null && UserName.isContainer(owner.user())));
     }
 }
