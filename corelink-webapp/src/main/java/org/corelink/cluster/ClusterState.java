@@ -6,6 +6,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -64,6 +65,11 @@ public final class ClusterState implements GossipListener {
     // These fields are guarded by the lock.
     private final Map<NodeId, Member> members = new HashMap<>();
     private KnownNodes known = KnownNodes.NONE;
+
+    /** Members from before this host slept that gossip has not found again yet. */
+    private final Set<NodeId> awaited = new HashSet<>();
+
+    private long resumeNanos;
 
     /** Used by the gossip thread only. */
     private final NodeStarts starts = new NodeStarts();
@@ -153,6 +159,38 @@ public final class ClusterState implements GossipListener {
         }
     }
 
+    /**
+     * Gossip starts with an empty member list after this host has slept. The former members stay in the view for a minute, so that their
+     * problems and alerts continue.
+     */
+    public void onResume(long nowNanos) {
+        lock.lock();
+        try {
+            awaited.addAll(members.keySet());
+            resumeNanos = nowNanos;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private void dropAwaited() {
+        Map<NodeId, NodeView> shown = view().byId();
+        List<NodeView> silent = new ArrayList<>();
+        for (NodeId id : awaited) {
+            NodeView before = shown.get(id);
+            Member member = members.get(id);
+            if (member != null && before != null && before.isAlive()) {
+                Member stale = member.inState(MemberState.STALE, "not seen since this node woke up");
+                members.put(id, stale);
+                silent.add(nodeOf(stale, before, before.state(), since(stale, before)));
+            }
+        }
+        keep(newest(silent));
+        members.keySet().removeAll(awaited);
+        awaited.clear();
+        replace(newest(silent));
+    }
+
     /** Problems of nodes that are not known yet, which began before the nodes are seen. */
     public void expect(Map<NodeId, List<Problem>> problems) {
         past = Map.copyOf(problems);
@@ -203,6 +241,9 @@ public final class ClusterState implements GossipListener {
     public void look(long nowNanos) {
         lock.lock();
         try {
+            if (!awaited.isEmpty() && nowNanos - resumeNanos > WAIT.toNanos()) {
+                dropAwaited();
+            }
             Long waiting = waitNanos;
             if (waiting != null && nowNanos - waiting > WAIT.toNanos()) {
                 waitNanos = null;
@@ -298,13 +339,16 @@ public final class ClusterState implements GossipListener {
         Map<NodeId, NodeView> shown = view().byId();
         List<NodeView> changed = new ArrayList<>();
         for (Member member : newest.members()) {
+            awaited.remove(member.id());
             Member last = members.put(member.id(), member);
             if (!member.equals(last)) {
                 nodeOf(member, last, shown.get(member.id())).ifPresent(changed::add);
             }
         }
-        if (members.size() > newest.members().size()) {
-            members.keySet().retainAll(newest.nodes());
+        if (members.size() > newest.members().size() + awaited.size()) {
+            Set<NodeId> kept = new HashSet<>(newest.nodes());
+            kept.addAll(awaited);
+            members.keySet().retainAll(kept);
         }
         return changed;
     }
@@ -337,7 +381,9 @@ public final class ClusterState implements GossipListener {
                 member.name(),
                 before != null && before.nameTaken(),
                 member.state(),
-                member.reason(),
+                member.state() == MemberState.LEFT && state.host().gossip().suspending()
+                        ? "suspended"
+                        : member.reason(),
                 false,
                 mode == Mode.MIXED && member.format() == Format.OPEN,
                 member.address().getHostAddress(),

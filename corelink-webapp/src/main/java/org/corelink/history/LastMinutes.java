@@ -32,6 +32,7 @@ import org.corelink.problem.Problem;
 import org.corelink.problem.ProblemKind;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the last minute of each node, and reports it if the node is lost: its power, its last kernel error, and whether nodes with the
@@ -60,6 +61,9 @@ public final class LastMinutes {
     /** The newest one of each node. */
     private final Map<NodeId, KernelError> errors = new ConcurrentHashMap<>();
 
+    /** When this host last woke up; null if it has not slept. */
+    private volatile @Nullable Long resumeNanos;
+
     private record KernelError(String text, long nanos) {}
 
     /** @param isSealed whether nodes publish the errors of their kernels */
@@ -71,6 +75,16 @@ public final class LastMinutes {
     public void onKernelError(NodeId node, Payload text, long nanos) {
         String shown = PrintableText.clean(new String(text.toByteArray(), StandardCharsets.UTF_8), MAX_ERROR);
         errors.put(node, new KernelError(shown, nanos));
+    }
+
+    /** This host has slept, so it can't tell how the nodes ended that it doesn't see again. Any thread. */
+    public void onResume(long nanos) {
+        resumeNanos = nanos;
+    }
+
+    private boolean isUnseenSinceResume(NodeView node) {
+        Long resumed = resumeNanos;
+        return resumed != null && node.heardNanos() - resumed < 0;
     }
 
     /** Continues with the reports among the events from before the start. */
@@ -93,7 +107,7 @@ public final class LastMinutes {
             if (node.isAlive()) {
                 minutes.computeIfAbsent(node.id(), _ -> new NodeMinute()).look(node);
                 reports.computeIfPresent(node.id(), (_, report) -> withCause(report, node.state(), now.time()));
-            } else if (node.hasLeft()) {
+            } else if (node.hasLeft() || isUnseenSinceResume(node)) {
                 minutes.remove(node.id());
             } else if (minute != null && now.nanos() - node.heardNanos() >= WAIT) {
                 reports.put(

@@ -194,11 +194,25 @@ final class ConsoleParts {
                         || streams.isViewRead()
                         || attention.isPaid(System.nanoTime())
                         || features.needNewestReadings());
+        console.run(SuspendWatch.start(() -> suspend(started), () -> resume(started)));
         if (config.simulatedNodes() > 0) {
             SimulatedNodes nodes =
                     SimulatedNodes.start(config.simulatedNodes(), gossipConfig, Version.CURRENT, this::include);
             console.add(SimulatedNodes.class, console.run(nodes));
         }
+    }
+
+    private void suspend(GossipNode running) {
+        NodeState state = watch.view().self().map(NodeView::state).orElse(NodeState.starting(Version.CURRENT));
+        running.suspend(states.encode(
+                state.withHost(state.host().with(state.host().gossip().beforeSuspend()))));
+    }
+
+    private void resume(GossipNode suspended) throws IOException {
+        long now = System.nanoTime();
+        watch.onResume(now);
+        diagnosis.lastMinutes.onResume(now);
+        suspended.resume(identity.next());
     }
 
     /** Simulated nodes have a past, as if this console had recorded it. */

@@ -38,7 +38,8 @@ final class PublishedStates {
         return hours;
     }
 
-    Publication encode(NodeState state) {
+    /** The sampler calls this, and once more the thread that prepares a suspend. */
+    synchronized Publication encode(NodeState state) {
         NodeState published = people ? state : state.withoutUsers();
         return encoder.encode(published, System.currentTimeMillis(), StateEncoder.heartbeats(gossip.counters()));
     }

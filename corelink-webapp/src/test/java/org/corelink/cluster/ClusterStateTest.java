@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.corelink.gossip.Condition;
 import org.corelink.gossip.Format;
@@ -108,6 +109,30 @@ class ClusterStateTest {
             assertThat(node.state().gpus()).hasSize(1);
         });
         assertThat(decoded).hasValue(1);
+    }
+
+    @Test
+    void membersFromBeforeASleepStayUntilGossipHadTimeToFindThem() {
+        Member awake = member("1", "a", MemberState.ONLINE, 5, "{}");
+        watch.onChange(
+                members(
+                        1,
+                        awake,
+                        member("2", "b", MemberState.ONLINE, 5, "{}"),
+                        member("3", "c", MemberState.LEFT, 5, "{}")),
+                List.of(event()));
+        watch.onResume(0);
+        watch.onChange(members(1, awake), List.of(event()));
+        watch.look(TimeUnit.SECONDS.toNanos(59));
+        assertThat(watch.view().nodes())
+                .extracting(NodeView::membership)
+                .containsExactly(MemberState.ONLINE, MemberState.ONLINE, MemberState.LEFT);
+
+        watch.look(TimeUnit.SECONDS.toNanos(61));
+        assertThat(watch.view().nodes())
+                .extracting(NodeView::membership)
+                .containsExactly(MemberState.ONLINE, MemberState.STALE, MemberState.LEFT);
+        assertThat(watch.gone()).extracting(Member::name).containsExactly("b", "c");
     }
 
     @Test

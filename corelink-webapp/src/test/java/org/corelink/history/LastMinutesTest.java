@@ -88,6 +88,18 @@ class LastMinutesTest {
     }
 
     @Test
+    void nodeThatVanishedWhileThisHostSleptIsNotReportedAsLost() {
+        minutes.onResume(TimeUnit.SECONDS.toNanos(LOST + 1));
+        assertThat(reports("", SILENT)).isEmpty();
+    }
+
+    @Test
+    void nodeThatIsLostAfterAResumeIsReported() {
+        minutes.onResume(TimeUnit.SECONDS.toNanos(LOST - 1));
+        assertThat(reports("", SILENT)).hasSize(1);
+    }
+
+    @Test
     void nodesWithTheSameLabelThatFailedTogetherAreNamed() {
         assertThat(reports("nfs: server nas not responding", SILENT, SILENT, ""))
                 .hasSize(2)

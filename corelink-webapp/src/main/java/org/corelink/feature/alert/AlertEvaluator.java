@@ -57,6 +57,8 @@ final class AlertEvaluator {
     /** The host of this console has slept since the last look. */
     void onSlept(long nanos, Moment now) {
         nodes.values().forEach(node -> node.onSlept(nanos, now));
+        // As after a start, a node that is missing now may have been shut down normally in the meantime.
+        outages = new Outages(now.nanos());
     }
 
     /** The alerts of the newest view, by node. Those that must still last for some time are among them. */

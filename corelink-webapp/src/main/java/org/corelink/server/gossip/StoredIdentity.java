@@ -37,6 +37,15 @@ public final class StoredIdentity implements AutoCloseable {
         return identity;
     }
 
+    /**
+     * The identity with which this node joins again after its host has slept.
+     *
+     * @throws IOException if it cannot be stored; the message says what to do
+     */
+    public Identity next() throws IOException {
+        return file.next(System.currentTimeMillis());
+    }
+
     /** Leaves it to the next run. */
     @Override
     public void close() throws IOException {

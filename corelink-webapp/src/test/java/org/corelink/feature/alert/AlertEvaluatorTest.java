@@ -331,6 +331,19 @@ class AlertEvaluatorTest {
     }
 
     @Test
+    void nodeThatVanishedWhileThisHostSleptIsNotReported() {
+        NodeView other = Views.node("ws8", 1);
+        after(Duration.ofMinutes(1), WELL, other);
+        NodeView before = Views.with(Views.heardAt(WELL, time.minusSeconds(2).toNanos()), MemberState.STALE, "");
+        sleep(Duration.ofHours(8));
+        assertThat(after(Duration.ofMinutes(30), before, other)).isEmpty();
+
+        after(Duration.ofMinutes(1), WELL, other);
+        NodeView later = Views.with(Views.heardAt(WELL, time.toNanos()), MemberState.DOWN, "");
+        assertThat(after(Duration.ofMinutes(3), later, other)).containsExactly("ws7: down");
+    }
+
+    @Test
     void theBeginOfAnAlertSurvivesARestart() {
         after(Duration.ofMinutes(30), withHotGpus(0));
         List<Alert> before = watch.look(Views.view(1, withHotGpus(0)), now(), rules);
