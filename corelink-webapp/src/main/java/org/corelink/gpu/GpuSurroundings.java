@@ -59,9 +59,10 @@ public record GpuSurroundings(
 
     /**
      * The processes on a GPU, given those that the driver reports; null if unknown. In another PID namespace than the host's, the
-     * driver hides the processes outside it, so an empty list does not mean that there are none.
+     * driver hides the processes outside it, so a list without a job does not mean that there is none.
      */
     public @Nullable List<GpuProcess> processes(List<GpuProcess> reported) {
-        return reported.isEmpty() && !allProcessesVisible ? null : reported;
+        boolean hasNoJob = reported.stream().allMatch(process -> process.type() == GpuProcess.Type.GRAPHICS);
+        return hasNoJob && !allProcessesVisible ? null : reported;
     }
 }

@@ -359,6 +359,20 @@ class NvmlGpuSourceTest {
         assertThat(gpus.get(2).reading().processes()).hasSize(1);
     }
 
+    @Test
+    void desktopInAContainerDoesNotProveThatThereIsNoJob() throws IOException {
+        GpuSurroundings container = new GpuSurroundings(
+                NOTHING_ELSE.pcie(),
+                NOTHING_ELSE.owners(),
+                false,
+                NOTHING_ELSE.cards(),
+                NOTHING_ELSE.isReleased(),
+                NOTHING_ELSE.hadMemoryError());
+        List<Gpu> gpus = nvml.show(node.set(0, "process.0", "7 G 1048576")).open(container).sample().gpus();
+        assertThat(gpus.get(0).reading().processes()).isNull();
+        assertThat(gpus.get(1).reading().processes()).hasSize(1);
+    }
+
     private GpuSource open() {
         return nvml.open(NOTHING_ELSE);
     }
