@@ -99,8 +99,6 @@ final class HostSteps {
 
     /** Commands of CoreLink need the account of the console. It must end before a GPU of NVIDIA is reset, and so must DCGM. */
     private static String ofConsole(String command, Set<HostTrait> host) {
-        String program = (host.contains(HostTrait.USER) ? "" : "sudo ")
-                + (host.contains(HostTrait.CLONE) ? "./corelink" : "corelink");
         List<String> services = new ArrayList<>();
         if (host.contains(HostTrait.CONTAINER)) {
             services.add("docker %s corelink");
@@ -110,9 +108,20 @@ final class HostSteps {
         if (host.contains(HostTrait.DCGM)) {
             services.add("systemctl %s nvidia-dcgm");
         }
-        return command.replace("sudo corelink", program)
+        return withProgram(command, host)
                 .replace("{stop}", joined(services, "sudo %s; ", "stop"))
                 .replace("{start}", joined(services.reversed(), "; sudo %s", "start"));
+    }
+
+    private static String withProgram(String command, Set<HostTrait> host) {
+        if (!host.contains(HostTrait.IMAGE)) {
+            String program = host.contains(HostTrait.CLONE) ? "./corelink" : "corelink";
+            return command.replace("sudo corelink", (host.contains(HostTrait.USER) ? "" : "sudo ") + program);
+        }
+        // The host of the image has no corelink command. A command that names the node runs on another one.
+        return command.contains("{node}")
+                ? command
+                : command.replaceFirst("^(sudo )?corelink ", "sudo docker exec corelink corelink ");
     }
 
     private static String joined(List<String> services, String form, String verb) {

@@ -167,6 +167,18 @@ class NextStepTest {
         assertThat(command(ProblemKind.RESET_ADVISED, GpuVendor.NVIDIA, host)).contains(reset);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "RESTART_DUE,  sudo docker exec corelink corelink --may-restart --wait 12h && sudo systemctl reboot",
+        "MEMORY_WORN,  sudo docker exec corelink corelink --gpu-report",
+        "MODEL_ON_CPU, sudo docker exec corelink corelink --models",
+        "DOWN,         corelink --check ws7"
+    })
+    void commandsOfTheImageRunInItsContainer(ProblemKind kind, String expected) {
+        assertThat(command(kind, GpuVendor.NVIDIA, Set.of(HostTrait.CONTAINER, HostTrait.IMAGE)))
+                .isEqualTo(expected);
+    }
+
     @Test
     void withoutALogTheNextStepIsToKeepIt() {
         Problem lost = problem(ProblemKind.POWER_LOST, GpuVendor.NVIDIA, EnumSet.of(HostTrait.DNF));

@@ -87,8 +87,7 @@ class SuspendIT {
     }
 
     private static void awaitAwake() {
-        await(() ->
-                assertThat(workstation.run(LOCKS)).contains("CoreLink"));
+        await(() -> assertThat(workstation.run(LOCKS)).contains("CoreLink"));
         await(() -> assertThat(state(watcher, "ws1")).isEqualTo("online"));
         await(() -> assertThat(state(workstation, "gpu1")).isEqualTo("online"));
     }

@@ -368,7 +368,10 @@ class NvmlGpuSourceTest {
                 NOTHING_ELSE.cards(),
                 NOTHING_ELSE.isReleased(),
                 NOTHING_ELSE.hadMemoryError());
-        List<Gpu> gpus = nvml.show(node.set(0, "process.0", "7 G 1048576")).open(container).sample().gpus();
+        List<Gpu> gpus = nvml.show(node.set(0, "process.0", "7 G 1048576"))
+                .open(container)
+                .sample()
+                .gpus();
         assertThat(gpus.get(0).reading().processes()).isNull();
         assertThat(gpus.get(1).reading().processes()).hasSize(1);
     }
