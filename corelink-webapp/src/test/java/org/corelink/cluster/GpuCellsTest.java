@@ -1,5 +1,6 @@
 package org.corelink.cluster;
 
+import org.corelink.exec.ProcessUser.Evidence;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -108,6 +109,16 @@ class GpuCellsTest {
         assertThat(GpuCells.users(row).text()).isEqualTo("training/a ⚑ jhub/ben");
         assertThat(GpuCells.reserved(row).text()).isEqualTo("jhub/ben; training/a");
         assertThat(row.holders()).containsExactly("jhub/ben", "training/a");
+    }
+
+    @Test
+    void guessedUserIsMarked() {
+        GpuProcess.Owner guess = new GpuProcess.Owner("anna", "train.py", null, null, 1L, null, Evidence.MOUNTED, null);
+        GpuProcess guessed = new GpuProcess(7, GpuProcess.Type.COMPUTE, 512, guess);
+        GpuProcess proven =
+                new GpuProcess(8, GpuProcess.Type.COMPUTE, 512, GpuProcess.Owner.ofProgram("anna", "train.py", 1L));
+        assertThat(GpuCells.users(idleRow(List.of(guessed))).text()).isEqualTo("anna (guess)");
+        assertThat(GpuCells.users(idleRow(List.of(guessed, proven))).text()).isEqualTo("anna");
     }
 
     @Test
