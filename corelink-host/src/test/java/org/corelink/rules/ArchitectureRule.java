@@ -42,9 +42,8 @@ record ArchitectureRule(ArchRule rule, String breach) {
             "java\\.io\\.(FileInputStream|FileReader)",
             "java\\.nio\\.file\\.Files#(readString|readAllBytes|readAllLines|lines|newInputStream|newBufferedReader)\\(.*");
 
-    /** {@code DeviceFiles} holds GPU devices open without reading them. The others only read files that the kernel or CoreLink creates. */
-    private static final String MAY_OPEN_ANY_FILE = "org\\.corelink\\.(shared\\.RegularFile|gpu\\.nvml\\.DeviceFiles"
-            + "|api\\.ApiServlet.*|gpu\\.SysfsPcie|node\\.slurm\\.SlurmProcesses)";
+    /** {@code DeviceFiles} holds GPU devices open without reading them. */
+    private static final String MAY_OPEN_ANY_FILE = "org\\.corelink\\.(shared\\.RegularFile|gpu\\.nvml\\.DeviceFiles)";
 
     /** All of them. */
     static List<ArchitectureRule> all() {

@@ -3,11 +3,13 @@ package org.corelink.auth.pam;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -20,6 +22,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.logging.Logger;
+import java.util.logging.SimpleFormatter;
+import java.util.logging.StreamHandler;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.PamQuestion;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
@@ -112,6 +117,29 @@ class PamProcessIT {
             assertThat(pam.ask(PamQuestion.review(anna.name()))).isEqualTo(new PamAnswer.Refused());
         } finally {
             Files.delete(outage);
+        }
+    }
+
+    @Test
+    void deniedAccountIsExplainedInTheLog() throws Exception {
+        Path denying = SERVICE_FILE.resolveSibling(SERVICE + "-denying");
+        Files.writeString(denying, "auth required pam_unix.so\naccount required pam_debug.so acct=perm_denied\n");
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        StreamHandler handler = new StreamHandler(text, new SimpleFormatter());
+        Logger log = Logger.getLogger(NativeAccounts.class.getName());
+        log.addHandler(handler);
+        try {
+            NativeAccounts accounts = new NativeAccounts(PamServiceFile.in(folder, SERVICE + "-denying"), Set.of());
+            assertThat(accounts.ask(PamQuestion.signIn(anna.name(), "wrong", ""))).isEqualTo(new PamAnswer.Refused());
+            handler.flush();
+            assertThat(text.size()).isZero();
+            assertThat(accounts.ask(signIn(anna))).isEqualTo(new PamAnswer.Refused());
+            handler.flush();
+            assertThat(text.toString(StandardCharsets.UTF_8))
+                    .contains(anna.name(), "ad_gpo_map_interactive = +" + SERVICE + "-denying");
+        } finally {
+            log.removeHandler(handler);
+            Files.delete(denying);
         }
     }
 
