@@ -85,7 +85,9 @@ public enum HostTrait {
                 return Set.of();
             }
             // The container of --start doesn't write this file.
-            return Files.exists(root.resolve("run/corelink.pid")) ? EnumSet.of(CONTAINER, IMAGE) : EnumSet.of(CONTAINER);
+            return Files.exists(root.resolve("run/corelink.pid"))
+                    ? EnumSet.of(CONTAINER, IMAGE)
+                    : EnumSet.of(CONTAINER);
         }
         Set<HostTrait> traits = EnumSet.noneOf(HostTrait.class);
         Arrays.stream(values()).filter(trait -> trait.isFileIn(root)).forEach(traits::add);

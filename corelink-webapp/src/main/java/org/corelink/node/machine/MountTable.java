@@ -63,11 +63,13 @@ final class MountTable {
             return Optional.empty();
         }
         List<String> options = List.of(system[2].split(",", -1));
-        // The service's sandbox makes every mount read-only, but not the file system behind it. A read-only bind mount of a single
+        // The service's sandbox makes every mount read-only, but not the file system behind it. A read-only bind mount
+        // of a single
         // directory, as in a container, is still no disk.
         boolean isWhole = mount[SUBTREE].equals("/") || options.contains("subvol=" + mount[SUBTREE]);
         boolean writable = options.contains("rw") && (isWhole || mount[OPTIONS].startsWith("rw"));
-        return Optional.of(new Mount(ProcFiles.decoded(system[1]), ProcFiles.decoded(mount[POINT]), system[0], writable));
+        return Optional.of(
+                new Mount(ProcFiles.decoded(system[1]), ProcFiles.decoded(mount[POINT]), system[0], writable));
     }
 
     /** Local file systems that can be written, each once: a folder of one can be mounted at further places. */

@@ -130,7 +130,8 @@ class PamProcessIT {
         log.addHandler(handler);
         try {
             NativeAccounts accounts = new NativeAccounts(PamServiceFile.in(folder, SERVICE + "-denying"), Set.of());
-            assertThat(accounts.ask(PamQuestion.signIn(anna.name(), "wrong", ""))).isEqualTo(new PamAnswer.Refused());
+            assertThat(accounts.ask(PamQuestion.signIn(anna.name(), "wrong", "")))
+                    .isEqualTo(new PamAnswer.Refused());
             handler.flush();
             assertThat(text.size()).isZero();
             assertThat(accounts.ask(signIn(anna))).isEqualTo(new PamAnswer.Refused());
