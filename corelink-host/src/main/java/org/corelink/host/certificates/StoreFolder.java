@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.util.concurrent.locks.ReentrantLock;
+import org.corelink.files.FileErrors;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
 import org.corelink.shared.RegularFile;
@@ -57,7 +58,7 @@ final class StoreFolder {
             }
         } catch (IOException e) {
             String next = "Free some space, correct the permissions, or choose a different folder: --data DIR";
-            throw StoreException.unusable(path, "writing failed: " + e, next, e);
+            throw StoreException.unusable(path, "writing failed: " + FileErrors.describe(e), next, e);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the certificate of this node cannot be encoded", e);
         } finally {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.corelink.files.FileErrors;
 import org.corelink.files.SecretFile;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.gossip.Keyring;
@@ -61,7 +62,7 @@ public final class StoredKeyring {
                             + " another node of the cluster, and --join here.",
                     e);
         } catch (IOException e) {
-            throw new StartException("The cluster's keys cannot be read: " + e, e);
+            throw new StartException("The cluster's keys cannot be read: " + FileErrors.describe(e), e);
         }
     }
 }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.corelink.files.FileErrors;
 import org.corelink.gossip.Mode;
 import org.corelink.shared.RegularFile;
 import org.corelink.shared.StartException;
@@ -46,7 +47,7 @@ public final class StoredMode {
         } catch (NoSuchFileException e) {
             return withoutFile(keyring, e);
         } catch (IOException e) {
-            throw new StartException(file + " cannot be read: " + e, e);
+            throw new StartException("The gossip mode cannot be read: " + FileErrors.describe(e), e);
         }
     }
 
