@@ -1,0 +1,112 @@
+package org.corelink.host.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.real.RealHost.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.corelink.testing.FreePorts;
+
+/** A headless Chromium on the hosts' LAN, driven through WebDriver. */
+final class Browser implements AutoCloseable {
+    private static final Path SCREENSHOTS = BootedHost.SOURCES.resolve("corelink-host/target/screenshots");
+    private static final List<String> OPTIONS = List.of(
+            "--headless",
+            "--no-sandbox",
+            "--disable-gpu",
+            "--disable-background-networking",
+            "--disable-component-update",
+            "--disable-sync",
+            "--no-first-run",
+            "--no-proxy-server",
+            "--window-size=1400,1700");
+
+    private final HttpClient client =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final Process driver;
+    private final String session;
+
+    Browser() throws IOException {
+        int port = FreePorts.pair();
+        driver = new ProcessBuilder("chromedriver", "--port=" + port)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        String url = "http://127.0.0.1:" + port;
+        await(() -> send("GET", url + "/status", Map.of()));
+        Map<String, Object> wanted = Map.of("acceptInsecureCerts", true, "goog:chromeOptions", Map.of("args", OPTIONS));
+        JsonNode created = send("POST", url + "/session", Map.of("capabilities", Map.of("alwaysMatch", wanted)));
+        session = url + "/session/" + created.path("sessionId").asText();
+    }
+
+    /** Fills in the sign-in form of a host. */
+    void signIn(RealHost host, String user) throws IOException {
+        open(host, "/");
+        send("POST", element("#user") + "/value", Map.of("text", user));
+        send("POST", element("#password") + "/value", Map.of("text", RealHost.PASSWORD));
+        send("POST", element("button[type=submit]") + "/click", Map.of());
+        await(() -> assertThat(texts("#password")).as("the sign-in form").isEmpty());
+    }
+
+    void open(RealHost host, String path) throws IOException {
+        send("POST", session + "/url", Map.of("url", "https://" + host.address() + path));
+    }
+
+    /** The visible text of each element that a CSS selector finds, with single spaces. */
+    List<String> texts(String selector) throws IOException {
+        String script = "return [...document.querySelectorAll(arguments[0])].map((each) => each.innerText)";
+        return send("POST", session + "/execute/sync", Map.of("script", script, "args", List.of(selector)))
+                .valueStream()
+                .map(text -> text.asText().replaceAll("(?U)\\s+", " ").strip())
+                .toList();
+    }
+
+    /** Writes {@code target/screenshots/NAME.png}. */
+    void screenshot(String name) throws IOException {
+        String png = send("GET", session + "/screenshot", Map.of()).asText();
+        Files.write(
+                Files.createDirectories(SCREENSHOTS).resolve(name + ".png"),
+                Base64.getDecoder().decode(png));
+    }
+
+    private String element(String selector) throws IOException {
+        JsonNode found = send("POST", session + "/element", Map.of("using", "css selector", "value", selector));
+        return session + "/element/" + found.elements().next().asText();
+    }
+
+    private JsonNode send(String method, String url, Map<String, ?> body) throws IOException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(url))
+                .method(
+                        method,
+                        method.equals("POST")
+                                ? HttpRequest.BodyPublishers.ofString(RealHost.JSON.writeValueAsString(body))
+                                : HttpRequest.BodyPublishers.noBody())
+                .build();
+        try {
+            HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
+            assertThat(response.statusCode()).as("%s: %s", url, response.body()).isEqualTo(200);
+            return RealHost.JSON.readTree(response.body()).path("value");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("Interrupted while waiting for " + url, e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try (client) {
+            send("DELETE", session, Map.of());
+        } finally {
+            driver.destroy();
+        }
+    }
+}
