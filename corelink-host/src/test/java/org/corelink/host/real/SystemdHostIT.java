@@ -60,7 +60,8 @@ class SystemdHostIT {
                         .lines())
                 .hasSize(3)
                 .allMatch(options -> options.startsWith("ro"));
-        assertThat(host.run("find /dev -type b -o -name 'rtc*' -o -name 'watchdog*'")).isEmpty();
+        assertThat(host.run("find /dev -type b -o -name 'rtc*' -o -name 'watchdog*'"))
+                .isEmpty();
         assertThat(host.run("cat /lib/systemd/systemd-shutdown")).isEqualTo("#!/bin/sh");
         // The first is that of commands, the second that of services.
         for (String prefix : new String[] {"", "systemd-run --quiet --pipe "}) {
@@ -73,7 +74,9 @@ class SystemdHostIT {
     @Test
     void packageRunsAsRootWithItsClassCacheAndReadsTheGpus() throws IOException {
         String pid = host.run("systemctl show --value --property MainPID corelink");
-        assertThat(host.run("ps -o user= -o args= -ww " + pid)).startsWith("root").contains("/opt/corelink/", "AOTCache");
+        assertThat(host.run("ps -o user= -o args= -ww " + pid))
+                .startsWith("root")
+                .contains("/opt/corelink/", "AOTCache");
         await(() -> assertThat(host.rows("", "gpu")).containsExactly("0", "1", "2", "3"));
     }
 
@@ -128,8 +131,10 @@ class SystemdHostIT {
         await(() -> host.run("mountpoint /srv/datasets"));
         try (SshSession _ = host.sshWithTerminal("anna")) {
             host.run("systemctl kill --signal STOP file-server");
-            await(Duration.ofMinutes(4), () -> assertThat(machine().path("hangingMounts").findValuesAsText("mount"))
-                    .containsExactly("/srv/datasets"));
+            await(
+                    Duration.ofMinutes(4),
+                    () -> assertThat(machine().path("hangingMounts").findValuesAsText("mount"))
+                            .containsExactly("/srv/datasets"));
         } finally {
             host.run("systemctl kill --signal CONT file-server; systemctl stop file-server");
         }

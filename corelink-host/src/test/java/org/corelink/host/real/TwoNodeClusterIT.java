@@ -69,7 +69,10 @@ class TwoNodeClusterIT {
     }
 
     private static String invitation() throws IOException {
-        return RealHost.JSON.readTree(gpu1.run("cat invitation")).path("command").asText();
+        return RealHost.JSON
+                .readTree(gpu1.run("cat invitation"))
+                .path("command")
+                .asText();
     }
 
     /** With ConstrainDevices, the environment of both tasks names GPU 0. */
@@ -100,10 +103,13 @@ class TwoNodeClusterIT {
         assertThat(host.run("cat /var/lib/corelink/nodes/*/gossip-mode")).isEqualTo("sealed");
         await(() -> assertThat(host.rows("", "node,gpu,user,reserved")).containsExactlyElementsOf(expectedRows()));
         await(() -> assertThat(host.rows("free", "node,gpu")).containsExactlyElementsOf(expectedFree()));
-        assertThat(host.get("/metrics").lines().filter(line -> line.startsWith("corelink_gpu_free{") && line.endsWith(" 1")))
+        assertThat(host.get("/metrics")
+                        .lines()
+                        .filter(line -> line.startsWith("corelink_gpu_free{") && line.endsWith(" 1")))
                 .hasSameSizeAs(expectedFree());
         await(() -> assertThat(host.api("cluster").path("nodes"))
-                .map(node -> node.path("host").asText() + " " + node.at("/machine/disks").findValuesAsText("mount"))
+                .map(node -> node.path("host").asText() + " "
+                        + node.at("/machine/disks").findValuesAsText("mount"))
                 .containsExactlyInAnyOrder("gpu1 [/data]", "gpu2 [/scratch]"));
     }
 
@@ -111,9 +117,11 @@ class TwoNodeClusterIT {
     @ValueSource(strings = {"gpu1", "gpu2"})
     void webUiShowsDisksUsersAndFreeGpus(String name) throws IOException {
         RealHost host = host(name);
-        try (Browser browser = new Browser(); AutoCloseableSoftAssertions softly = new AutoCloseableSoftAssertions()) {
+        try (Browser browser = new Browser();
+                AutoCloseableSoftAssertions softly = new AutoCloseableSoftAssertions()) {
             browser.signIn(host, "anna");
-            softly.assertThat(browser.texts("body").getFirst()).contains("gpu1", "gpu2", "anna", "ben", "training/bert");
+            softly.assertThat(browser.texts("body").getFirst())
+                    .contains("gpu1", "gpu2", "anna", "ben", "training/bert");
             browser.screenshot(name + "-cluster");
             for (JsonNode node : host.api("cluster").path("nodes")) {
                 String shown = node.path("host").asText();
@@ -133,7 +141,8 @@ class TwoNodeClusterIT {
     private static List<String> tableRows(Browser browser) throws IOException {
         List<String> rows = new ArrayList<>();
         for (int row = 1; row <= browser.texts("#rows tbody tr").size(); row++) {
-            rows.add(String.join(",", browser.texts("#rows tbody tr:nth-child(" + row + ") td")).replace("–", ""));
+            rows.add(String.join(",", browser.texts("#rows tbody tr:nth-child(" + row + ") td"))
+                    .replace("–", ""));
         }
         return rows;
     }
@@ -143,7 +152,8 @@ class TwoNodeClusterIT {
         String take = "corelink --run %d --no-wait -- printenv CUDA_VISIBLE_DEVICES";
         assertThat(gpu1.tryAs("anna", take.formatted(2)).exitCode()).isNotZero();
         assertThat(gpu2.tryAs("anna", take.formatted(3)).exitCode()).isNotZero();
-        await(() -> assertThat(gpu1.runAs("anna", take.formatted(1)).lines().toList().getLast())
+        await(() -> assertThat(
+                        gpu1.runAs("anna", take.formatted(1)).lines().toList().getLast())
                 .isIn("2", gpu1.gpus().uuid(2)));
         await(() -> assertThat(gpu2.rows("free", "node,gpu")).containsExactlyElementsOf(expectedFree()));
     }

@@ -39,14 +39,15 @@ class RealScriptTest {
     @BeforeEach
     void fourClasses() throws IOException {
         Path tests = root.resolve("corelink-host/src/test");
-        Files.writeString(Files.createDirectories(tests.resolve("resources/real")).resolve("programs.txt"), """
-            # A comment.
-            systemd debian      sshd
-            slurm   debian      slurmd
-            kubelet debian      containerd
-            kubelet conda-forge kubernetes-node
-            docker  debian      withdrawn
-            """);
+        Files.writeString(
+                Files.createDirectories(tests.resolve("resources/real")).resolve("programs.txt"), """
+                # A comment.
+                systemd debian      sshd
+                slurm   debian      slurmd
+                kubelet debian      containerd
+                kubelet conda-forge kubernetes-node
+                docker  debian      withdrawn
+                """);
         Path classes = Files.createDirectories(tests.resolve("java/org/corelink/host/real"));
         Files.writeString(classes.resolve("HostIT.java"), "@RealPrograms(\"systemd\")\n");
         Files.writeString(classes.resolve("JobIT.java"), "@RealPrograms(\"slurm\")\n");
