@@ -9,7 +9,7 @@ import java.io.IOException;
 final class Slurm {
     private static final String SETTINGS = """
         ClusterName=test
-        SlurmctldHost=%1$s(127.0.0.1)
+        SlurmctldHost=HOST(127.0.0.1)
         SlurmUser=slurm
         StateSaveLocation=/var/lib/slurm/slurmctld
         SlurmdSpoolDir=/var/lib/slurm/slurmd
@@ -28,7 +28,7 @@ final class Slurm {
         KillWait=2
         MpiDefault=none
         MailProg=/bin/true
-        NodeName=%1$s NodeAddr=127.0.0.1 CPUs=16 Gres=gpu:4,shard:8
+        NodeName=HOST NodeAddr=127.0.0.1 CPUs=16 Gres=gpu:4,shard:8
         PartitionName=gpu Nodes=ALL Default=YES
         """;
 
@@ -58,7 +58,7 @@ final class Slurm {
         host.write(
                 "/etc/slurm/cgroup.conf",
                 "CgroupPlugin=cgroup/%s\nConstrainDevices=%s\n".formatted(version, constrainDevices ? "yes" : "no"));
-        host.write("/etc/slurm/slurm.conf", SETTINGS.formatted(host.name()) + String.join("\n", settings) + "\n");
+        host.write("/etc/slurm/slurm.conf", SETTINGS.replace("HOST", host.name()) + String.join("\n", settings) + "\n");
         host.run("systemctl stop slurmd slurmctld; systemctl start slurmctld slurmd");
         await(() -> assertThat(host.run("sinfo --noheader --format=%T"))
                 .as("%s", host.journal("slurm*"))
