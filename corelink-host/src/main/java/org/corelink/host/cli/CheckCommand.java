@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.exec.Command;
 import org.corelink.exec.ProgramResult;
 import org.corelink.gossip.Mode;
@@ -20,6 +21,7 @@ import org.corelink.host.machine.ClusterFindings.ClusterSettings;
 import org.corelink.host.machine.Finding;
 import org.corelink.host.machine.Finding.Severity;
 import org.corelink.host.machine.HostFacts;
+import org.corelink.host.machine.ImageServer;
 import org.corelink.host.machine.NodePath;
 import org.corelink.host.machine.PathSurvey;
 import org.corelink.host.machine.PathSurvey.OnlyIpv6Exception;
@@ -123,7 +125,11 @@ final class CheckCommand extends HostCommand {
             Path keyring = store.groupKeys(context.localNames()).file();
             GossipSettings given = gossip().given();
             Mode mode = given.mode().isPresent() ? given.mode().get() : StoredMode.of(keyring);
-            ConsoleReport report = new ClusterAccess(context).report(container.port);
+            ConsoleReport report = new ClusterAccess(context)
+                    .report(context.ownContainer()
+                            .flatMap(OwnContainer::server)
+                            .map(ImageServer::port)
+                            .orElse(container.port));
             List<Finding> findings = new ArrayList<>(ClusterFindings.of(
                     heard,
                     new ClusterSettings(mode, given.port(), !given.peers().isEmpty()),
@@ -149,6 +155,15 @@ final class CheckCommand extends HostCommand {
 
     private List<Finding> findings(CommandContext context, MulticastCheck heard, List<Finding> cluster)
             throws InterruptedException {
+        if (context.ownContainer().isPresent()) {
+            Finding skipped = new Finding(
+                    Severity.OK,
+                    "Container",
+                    "Docker, the GPU driver and the firewall can only be checked on the host.",
+                    "",
+                    List.of());
+            return Stream.concat(Stream.of(skipped), cluster.stream()).toList();
+        }
         Requirements requirements = container.requirements(gossip().given().port());
         HostFacts facts = context.host().facts(requirements, context.runner());
         boolean isRunning = heard.senders().stream().anyMatch(Sender::isOwn);
