@@ -6,11 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Derives a job's allocation from the environment of its batch script or interactive shell, for when the controller can't be asked.
@@ -32,9 +30,6 @@ final class BatchEnvironment {
 
     private static final String COMPONENT = "SLURM_JOB_ID_HET_GROUP_";
 
-    /** Slurm sets the end of a job without a time limit to a year after its start. */
-    private static final long NO_LIMIT_SECONDS = TimeUnit.DAYS.toSeconds(365);
-
     private BatchEnvironment() {}
 
     /**
@@ -51,7 +46,8 @@ final class BatchEnvironment {
         if (node == null || !NAME.matcher(name).matches() || (NUMBER.matcher(id).matches() && !id.equals(ownId))) {
             return Optional.empty();
         }
-        return gpus(variables).map(gpus -> new SlurmJob(name, user, gpus, gpus.size(), end(variables), node));
+        Instant end = SlurmJob.end(variables.getOrDefault("SLURM_JOB_START_TIME", ""), variables.getOrDefault("SLURM_JOB_END_TIME", ""));
+        return gpus(variables).map(gpus -> new SlurmJob(name, user, gpus, gpus.size(), end, node));
     }
 
     private static Optional<Set<Integer>> gpus(Map<String, String> variables) {
@@ -86,16 +82,5 @@ final class BatchEnvironment {
                 .filter(variable -> variable.contains("="))
                 .map(variable -> variable.split("=", 2))
                 .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, _) -> first));
-    }
-
-    private static @Nullable Instant end(Map<String, String> variables) {
-        String start = variables.getOrDefault("SLURM_JOB_START_TIME", "");
-        String end = variables.getOrDefault("SLURM_JOB_END_TIME", "");
-        if (!NUMBER.matcher(end).matches()) {
-            return null;
-        }
-        long seconds = Long.parseLong(end);
-        boolean hasLimit = !NUMBER.matcher(start).matches() || seconds - Long.parseLong(start) < NO_LIMIT_SECONDS;
-        return hasLimit ? Instant.ofEpochSecond(seconds) : null;
     }
 }

@@ -25,8 +25,7 @@ final class ScontrolOutput {
             Pattern.compile("JobId=\\d++ HetJobId=(\\d{1,10}) HetJobOffset=(\\d{1,10}) ");
     private static final Pattern USER = Pattern.compile("(?md)^ {3}UserId=([^(\\n]++)\\(");
     private static final Pattern STATE = Pattern.compile("(?md)^ {3}JobState=(\\w++)");
-    private static final Pattern NO_LIMIT = Pattern.compile("(?md)^ {3}RunTime=\\S++ TimeLimit=UNLIMITED");
-    private static final Pattern END = Pattern.compile("(?md)^ {3}StartTime=\\S++ EndTime=(\\d{1,11})\\b");
+    private static final Pattern TIMES = Pattern.compile("(?md)^ {3}StartTime=(\\S++) EndTime=(\\S++)");
     private static final Pattern NODES =
             Pattern.compile("(?md)^ {5}Nodes=(\\S++) CPU_IDs=\\S*+ Mem=\\S++ GRES=(\\S*+)");
     private static final Pattern USED = Pattern.compile("(?md)^ {3}GresUsed=(\\S*+)");
@@ -93,12 +92,8 @@ final class ScontrolOutput {
         List<MatchResult> items = gpuItems(gres.size() == 1 ? gres.getFirst() : "");
         String user = PrintableText.clean(first(USER, text).orElse(""), MAX_USER_LENGTH);
         // The clock of a suspended job is stopped.
-        Instant end = state.equals("SUSPENDED") || NO_LIMIT.matcher(text).find()
-                ? null
-                : first(END, text)
-                        .map(Long::parseLong)
-                        .map(Instant::ofEpochSecond)
-                        .orElse(null);
+        Matcher times = TIMES.matcher(text);
+        Instant end = !state.equals("SUSPENDED") && times.find() ? SlurmJob.end(times.group(1), times.group(2)) : null;
         Set<Integer> gpus = gres.size() == 1 && !user.isEmpty() ? gpus(items) : null;
         return Optional.of(new SlurmJob(name(text, id), user, gpus, units(items), end, node));
     }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,10 @@ record SlurmJob(
         @Nullable Instant end,
         String node) {
     private static final Pattern RANGE = Pattern.compile("([0-9]{1,3})(?:-([0-9]{1,3}))?");
+    private static final Pattern SECONDS = Pattern.compile("[0-9]{1,11}");
+
+    /** Slurm sets the end of a job without a time limit to a year after its start. */
+    private static final long NO_LIMIT_SECONDS = TimeUnit.DAYS.toSeconds(365);
 
     boolean isCpuOnly() {
         return gpus != null && gpus.isEmpty();
@@ -33,6 +38,16 @@ record SlurmJob(
     /** The same job after Slurm has released it, while its processes are still exiting. */
     SlurmJob released() {
         return new SlurmJob(name, user, gpus, 0, null, node);
+    }
+
+    /** The end of a job, given its times in seconds since 1970; null if it has none. */
+    static @Nullable Instant end(String start, String end) {
+        if (!SECONDS.matcher(end).matches()) {
+            return null;
+        }
+        long seconds = Long.parseLong(end);
+        boolean hasLimit = !SECONDS.matcher(start).matches() || seconds - Long.parseLong(start) < NO_LIMIT_SECONDS;
+        return hasLimit ? Instant.ofEpochSecond(seconds) : null;
     }
 
     /** Parses a list such as {@code 0,2-3}; empty if it is anything else. */

@@ -89,7 +89,7 @@ class ScontrolOutputTest {
         String job = job("7", "gpu:1(IDX:0)").replace("Unknown", "1797772613");
         assertThat(parse(job).end()).isNotNull();
         assertThat(parse(job.replace("RUNNING", "SUSPENDED")).end()).isNull();
-        assertThat(parse(job.replace("01:00:00", "UNLIMITED")).end()).isNull();
+        assertThat(parse(job.replace("1797772613", "1829305013")).end()).isNull();
     }
 
     @ParameterizedTest
