@@ -1,0 +1,217 @@
+package org.corelink.host.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.real.RealHost.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The GPUs that {@code scontrol} lists for a job are reserved, and {@code --run} doesn't get them. The jobs leave their GPUs idle. */
+@RealPrograms({"slurm"})
+class SlurmIT {
+    private static final String SLEEP = " sleep 600";
+    private static final String SCRIPT = " --wrap 'sleep 600'";
+    private static final String SET_TITLE =
+            " /usr/bin/python3 -c 'import setproctitle, time; setproctitle.setproctitle(\"x\"); time.sleep(600)'";
+
+    private static final Pattern INDEXES = Pattern.compile(" GRES=\\S*IDX:([-,0-9]+)");
+
+    private static RealLan lan;
+    private static RealHost host;
+    private static Slurm slurm;
+    private static AllocationChecks checks;
+    private static List<Object> settings = List.of(true, "");
+
+    @BeforeAll
+    static void boot(@TempDir Path directory) throws IOException {
+        lan = new RealLan(directory);
+        host = lan.boot("gpu1");
+        host.startCoreLink();
+        slurm = Slurm.start(host, true);
+        checks = new AllocationChecks(host);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        lan.close();
+    }
+
+    @AfterEach
+    void cancelJobs() throws IOException {
+        slurm.cancelAll();
+    }
+
+    private static void configure(boolean constrainDevices, String setting) throws IOException {
+        if (!settings.equals(List.of(constrainDevices, setting))) {
+            slurm.restart(constrainDevices, setting);
+            settings = List.of(constrainDevices, setting);
+        }
+    }
+
+    /** Runs srun or salloc, and returns once a step of it runs. */
+    private static void start(String user, String command) throws IOException {
+        String steps = "squeue --steps --noheader --format=%i";
+        List<String> before = host.run(steps).lines().toList();
+        host.spawn(user, command);
+        await(() -> assertThat(host.run(steps).lines()).anyMatch(step -> !before.contains(step)));
+    }
+
+    /** Compares with the controller, which must list this many GPUs as held. */
+    private static void assertMatchesSlurm(int expectedGpus) throws IOException {
+        List<String> expected = new ArrayList<>();
+        List<Integer> held = new ArrayList<>();
+        for (String line : host.run("squeue --noheader --array --states=R,S --format='%A %i %u'")
+                .lines()
+                .toList()) {
+            String[] job = line.split(" ", -1);
+            Matcher indexes =
+                    INDEXES.matcher(host.run("scontrol -d -o show job " + job[0] + " | grep '^JobId=" + job[0] + " '"));
+            if (indexes.find()) {
+                List<Integer> gpus = expand(indexes.group(1));
+                held.addAll(gpus);
+                expected.add(job[2] + " job " + job[1] + " "
+                        + gpus.stream().map(String::valueOf).collect(Collectors.joining(",", "[", "]")));
+            }
+        }
+        assertThat(held.stream().distinct()).hasSize(expectedGpus);
+        checks.assertHeld(held);
+        await(() -> assertThat(checks.reservations()).containsExactlyInAnyOrderElementsOf(expected));
+    }
+
+    private static List<Integer> expand(String ranges) {
+        List<Integer> all = new ArrayList<>();
+        for (String range : ranges.split(",", -1)) {
+            String[] ends = range.split("-", -1);
+            IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]))
+                    .forEach(all::add);
+        }
+        return all;
+    }
+
+    @ParameterizedTest(name = "ConstrainDevices={0}")
+    @ValueSource(booleans = {true, false})
+    void jobsHoldTheirGpusWhateverTheirEnvironmentSays(boolean constrainDevices) throws IOException {
+        configure(constrainDevices, "");
+        start("anna", "srun -n2 --gpus=2 --gpu-bind=single:1" + SLEEP);
+        start("ben", "srun -n2 --gpus-per-task=1" + SLEEP);
+        assertMatchesSlurm(4);
+        slurm.cancelAll();
+
+        start("anna", "srun -n2 --gpus-per-task=1 --gpu-bind=none" + SLEEP);
+        start("ben", "srun --gres=gpu:1" + SET_TITLE);
+        start("ben", "srun" + SLEEP);
+        assertMatchesSlurm(3);
+        slurm.cancelAll();
+
+        slurm.sbatch("ben", "--gres=gpu:1 --wrap 'exec env -i /bin/sleep 600'");
+        start("anna", "salloc --gres=gpu:2 srun --gres=gpu:1" + SLEEP);
+        assertMatchesSlurm(3);
+    }
+
+    @Test
+    void aBatchJobHoldsItsGpusUntilItEnds() throws IOException {
+        String job = slurm.sbatch("anna", "--gres=gpu:2 --time=30" + SCRIPT);
+        assertMatchesSlurm(2);
+        assertThat(host.get("/api/v1/reservations")).contains("job " + job, "\"slurm\":true");
+        assertThat(host.rows("reserved=anna", "gpu")).containsExactly("0", "1");
+        slurm.cancelAll();
+        assertMatchesSlurm(0);
+    }
+
+    @Test
+    @Tag("release")
+    void arraysShardsAndSuspendedJobs() throws IOException {
+        configure(true, "");
+        String array = slurm.sbatch("anna", "--array=1-2 --gres=gpu:1 --export=NONE" + SCRIPT);
+        await(() -> assertThat(host.run("squeue --noheader --states=R").lines()).hasSize(2));
+        slurm.sbatch("ben", "--gres=shard:1" + SCRIPT);
+        host.run("scontrol suspend " + array + "_1");
+        assertMatchesSlurm(3);
+    }
+
+    @Test
+    @Tag("release")
+    void forgingJobsAndExternSteps() throws IOException {
+        configure(true, "PrologFlags=Contain");
+        host.runAs("anna", "salloc --no-shell --gres=gpu:2");
+        slurm.sbatch(
+                "ben",
+                "--gres=gpu:1 -J 'x UserId=root(0) Nodes=gpu1 CPU_IDs=0 Mem=0 GRES=' --wrap"
+                        + " 'exec env SLURM_JOB_GPUS=3 /bin/sleep 600'");
+        assertMatchesSlurm(3);
+    }
+
+    @Test
+    @Tag("release")
+    void jobsWithoutProcessesOrCgroups() throws IOException {
+        configure(false, "ProctrackType=proctrack/linuxproc\nTaskPlugin=task/none");
+        start("ben", "srun --gres=gpu:1" + SLEEP);
+        host.runAs("anna", "salloc --no-shell --gres=gpu:2");
+        assertMatchesSlurm(3);
+    }
+
+    @Test
+    @Tag("release")
+    void aRaisedTimeLimitKeepsTheGpusReserved() throws IOException {
+        configure(true, "");
+        String job = slurm.sbatch("anna", "--gres=gpu:4 --time=1" + SCRIPT);
+        Instant firstEnd = Instant.now().plusSeconds(60);
+        await(() -> assertThat(checks.reservations()).hasSize(1));
+        host.run("scontrol update job=" + job + " TimeLimit=60");
+        await(Duration.ofMinutes(3), () -> {
+            JsonNode end = host.api("reservations").at("/reservations/0/until");
+            assertThat(Instant.parse(end.asText())).isAfter(firstEnd.plus(Duration.ofMinutes(50)));
+            assertThat(Instant.now()).isAfter(firstEnd);
+        });
+        assertMatchesSlurm(4);
+    }
+
+    @Test
+    @Tag("release")
+    void withoutTheControllerOnlyBatchJobsAreIdentified() throws IOException {
+        configure(true, "");
+        String batch = slurm.sbatch("anna", "--gres=gpu:1" + SCRIPT);
+        slurm.sbatch("anna", SCRIPT);
+        start("ben", "srun --gres=gpu:1" + SLEEP);
+        host.run("systemctl stop slurmctld");
+        try {
+            host.restartCoreLink();
+            checks.assertNoneFree();
+            await(() -> assertThat(checks.reservations()).contains("anna job " + batch + " [0]"));
+            assertThat(checks.logLines("Can't identify the GPUs of Slurm job")).isOne();
+        } finally {
+            host.run("systemctl start slurmctld");
+        }
+        await(() -> assertMatchesSlurm(2));
+    }
+
+    @Test
+    @Tag("release")
+    void aServerWithoutRootUsesWhatItMaySee() throws Exception {
+        configure(true, "PrivateData=jobs");
+        try (AutoCloseable _ = checks.serveWithoutRoot()) {
+            start("anna", "srun" + SLEEP);
+            start("ben", "srun --gres=gpu:1" + SLEEP);
+            await(() -> assertThat(checks.freeWithoutRoot()).isEqualTo(3));
+            start("anna", "srun --gres=gpu:1" + SLEEP);
+            await(() -> assertThat(checks.freeWithoutRoot()).isZero());
+        }
+    }
+}
