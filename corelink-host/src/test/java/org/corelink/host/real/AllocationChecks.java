@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** What users of a host see and get while a scheduler holds some of its four GPUs. */
 record AllocationChecks(RealHost host) {
     private static final int GPUS = 4;
-    private static final int NOT_ENOUGH_FREE = 7;
+    static final int NOT_ENOUGH_FREE = 7;
 
     /** Each like {@code anna job 12 [0,1]}. */
     List<String> reservations() throws IOException {
@@ -47,7 +47,11 @@ record AllocationChecks(RealHost host) {
     }
 
     private RealHost.Result run(int count) throws IOException {
-        return host.tryAs("admin", "corelink --run " + count + " --no-wait -- sh -c 'echo got $CUDA_VISIBLE_DEVICES'");
+        return run("admin", count);
+    }
+
+    private RealHost.Result run(String user, int count) throws IOException {
+        return host.tryAs(user, "corelink --run " + count + " --no-wait -- sh -c 'echo got $CUDA_VISIBLE_DEVICES'");
     }
 
     /** How many lines of the service's log have this text. */
@@ -69,14 +73,8 @@ record AllocationChecks(RealHost host) {
         };
     }
 
-    /** The free GPUs of the server of {@link #serveWithoutRoot}, once it has all four. */
-    long freeWithoutRoot() throws IOException {
-        List<String> samples = host.run(
-                        "curl -sSk --fail --user ben:" + RealHost.PASSWORD + " https://localhost:8443/metrics")
-                .lines()
-                .filter(line -> line.startsWith("corelink_gpu_free{"))
-                .toList();
-        assertThat(samples).hasSize(GPUS);
-        return samples.stream().filter(line -> line.endsWith(" 1")).count();
+    /** Asks the server of {@link #serveWithoutRoot} for GPUs. */
+    RealHost.Result runWithoutRoot(int count) throws IOException {
+        return run("ben", count);
     }
 }

@@ -118,7 +118,7 @@ class KubeletIT {
         checks.assertHeld(kubelet.gpus("training", "bert"));
         try (AutoCloseable _ = checks.serveWithoutRoot()) {
             await(() -> assertThat(host.journal("unprivileged")).contains("Run CoreLink as root"));
-            await(() -> assertThat(checks.freeWithoutRoot()).isZero());
+            await(() -> assertThat(checks.runWithoutRoot(1).exitCode()).isEqualTo(AllocationChecks.NOT_ENOUGH_FREE));
         }
     }
 }

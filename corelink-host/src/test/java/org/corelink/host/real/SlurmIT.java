@@ -209,9 +209,10 @@ class SlurmIT {
         try (AutoCloseable _ = checks.serveWithoutRoot()) {
             start("anna", "srun" + SLEEP);
             start("ben", "srun --gres=gpu:1" + SLEEP);
-            await(() -> assertThat(checks.freeWithoutRoot()).isEqualTo(3));
+            await(() -> assertThat(checks.runWithoutRoot(3).output()).endsWith("got 1,2,3"));
             start("anna", "srun --gres=gpu:1" + SLEEP);
-            await(() -> assertThat(checks.freeWithoutRoot()).isZero());
+            assertThat(checks.runWithoutRoot(1).exitCode()).isEqualTo(AllocationChecks.NOT_ENOUGH_FREE);
+            await(() -> assertThat(host.journal("unprivileged")).contains("Can't identify the GPUs of Slurm job"));
         }
     }
 }

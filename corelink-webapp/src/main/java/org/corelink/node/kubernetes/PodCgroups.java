@@ -13,13 +13,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.exec.KernelFiles;
+import org.corelink.shared.Impure;
 
 /** Finds the running pods by their cgroups, which the kubelet removes when a pod ends. Works with any {@code cgroupRoot}. One thread. */
+@Impure
 final class PodCgroups {
     /** With the systemd driver, a name starts with those of its parents. */
     private static final Pattern ALL_PODS = Pattern.compile("kubepods|(?:.*-)?kubepods\\.slice");
 
-    private static final Pattern POD = Pattern.compile("pod(.+)|.*?-pod(.+)\\.slice");
+    private static final Pattern POD = Pattern.compile("pod(.++)|(?>.*-pod)([^.]++)\\.slice");
 
     /** Users create cgroups in these, and a cluster in a container has its own kubepods. */
     private static final Pattern DELEGATED = Pattern.compile("user@.*\\.service|.*[0-9a-f]{64}(?:\\.scope)?");

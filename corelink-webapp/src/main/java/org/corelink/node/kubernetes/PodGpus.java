@@ -27,12 +27,14 @@ import org.corelink.node.kubernetes.DeviceCheckpoint.Entry;
 import org.corelink.node.reservation.AllocationSource;
 import org.corelink.node.reservation.Allocations;
 import org.corelink.node.reservation.Reservation;
+import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 
 /**
  * Finds the GPUs that Kubernetes has assigned to pods on this node, whether or not a process uses them. It reads the kubelet's files and
  * doesn't contact the API server. One thread.
  */
+@Impure
 public final class PodGpus implements AllocationSource {
     private static final String PURPOSE = "pod of Kubernetes";
 

@@ -13,6 +13,7 @@ import org.corelink.exec.ProcFiles;
 import org.corelink.exec.RootProcesses.Daemon;
 import org.corelink.files.ForeignFile;
 import org.corelink.files.TimedReads;
+import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param slurmConf null if it wasn't found
  * @param nodeName from slurmd's command line; null if it has none
  */
+@Impure
 record SlurmInstallation(
         Path root,
         String searchPath,
