@@ -46,7 +46,8 @@ final class BatchEnvironment {
         if (node == null || !NAME.matcher(name).matches() || (NUMBER.matcher(id).matches() && !id.equals(ownId))) {
             return Optional.empty();
         }
-        Instant end = SlurmJob.end(variables.getOrDefault("SLURM_JOB_START_TIME", ""), variables.getOrDefault("SLURM_JOB_END_TIME", ""));
+        Instant end = SlurmJob.end(
+                variables.getOrDefault("SLURM_JOB_START_TIME", ""), variables.getOrDefault("SLURM_JOB_END_TIME", ""));
         return gpus(variables).map(gpus -> new SlurmJob(name, user, gpus, gpus.size(), end, node));
     }
 
