@@ -33,7 +33,8 @@ public final class HistoryResources {
     private record HistoryKey(String path, long start, long step, long lastMinute, boolean isHourly) {
         static HistoryKey of(String path, HistoryPeriod period) {
             long minute = Duration.ofMinutes(1).toSeconds();
-            return new HistoryKey(path, period.start(), period.step(), Math.ceilDiv(period.end(), minute), period.isHourly());
+            return new HistoryKey(
+                    path, period.start(), period.step(), Math.ceilDiv(period.end(), minute), period.isHourly());
         }
     }
 

@@ -128,7 +128,9 @@ public final class FileCalls {
     private boolean isBlocked() {
         Path file = status;
         try {
-            return file != null && !new String(RegularFile.head(file, MAX_STAT_BYTES), StandardCharsets.ISO_8859_1).contains(") R ");
+            return file != null
+                    && !new String(RegularFile.head(file, MAX_STAT_BYTES), StandardCharsets.ISO_8859_1)
+                            .contains(") R ");
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "without its status, a late thread counts as blocked", e);
             return true;

@@ -40,4 +40,11 @@ class StateFileTest {
         assertThat(new StateFile(folder.resolve("missing/state"), 100, "it is lost").write("new"))
                 .isFalse();
     }
+
+    @Test
+    void oversizedFileIsSetAsideInsteadOfBeingCut() throws IOException {
+        Files.writeString(folder.resolve("state"), "x".repeat(101));
+        assertThat(file().read()).isEmpty();
+        assertThat(folder.resolve("state.bad")).hasSize(101);
+    }
 }

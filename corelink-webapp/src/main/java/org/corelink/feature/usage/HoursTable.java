@@ -1,15 +1,14 @@
 package org.corelink.feature.usage;
 
 import java.time.LocalDate;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.corelink.files.LimitException;
 import org.corelink.gossip.NodeId;
+import org.corelink.history.readings.StoredReadings.ByDay;
 import org.corelink.node.label.Label;
 import org.corelink.node.usage.EnergyDays;
 import org.jspecify.annotations.Nullable;
@@ -209,16 +208,14 @@ final class HoursTable {
                 block.energy[index]);
     }
 
-    /** Nodes that have published the energy of each day of a period. */
-    Set<NodeId> nodesWithEnergy(UsagePeriod period) {
-        long days = ChronoUnit.DAYS.between(period.first(), period.last()) + 1;
-        return unused.stream()
-                .filter(block -> !block.day.isBefore(period.first()) && !block.day.isAfter(period.last()))
-                .collect(Collectors.groupingBy(Block::node, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .filter(node -> node.getValue() >= days)
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
+    /** Wants the stored readings by day only where a node hasn't published the energy of all days. */
+    ByDay lackingEnergy() {
+        Map<NodeId, BitSet> published = new HashMap<>();
+        long start = first == null ? 0 : first.toEpochDay();
+        unused.forEach(block ->
+                published.computeIfAbsent(block.node, _ -> new BitSet()).set((int) (block.day.toEpochDay() - start)));
+        return (node, from, to) -> !published.containsKey(node)
+                || from.toEpochDay() < start
+                || published.get(node).nextClearBit((int) (from.toEpochDay() - start)) <= to.toEpochDay() - start;
     }
 }

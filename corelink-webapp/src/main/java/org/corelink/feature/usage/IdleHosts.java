@@ -1,7 +1,7 @@
 package org.corelink.feature.usage;
 
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -33,8 +33,9 @@ public record IdleHosts(List<String> names, double share, double kilowattHours, 
     record IdleHost(String name, double share, double kilowattHours, Cost cost) {}
 
     /** @param hours of each node with GPUs, for at least the period */
-    static IdleHosts find(ClusterView view, Map<NodeId, List<IdleHours>> hours, HistoryPeriod asked, EnergyCosts costs) {
-        Map<NodeView, IdleTime> times = new IdentityHashMap<>();
+    static IdleHosts find(
+            ClusterView view, Map<NodeId, List<IdleHours>> hours, HistoryPeriod asked, EnergyCosts costs) {
+        Map<NodeView, IdleTime> times = new HashMap<>();
         for (NodeView node : view.nodes()) {
             if (hours.containsKey(node.id())) {
                 times.put(node, IdleTime.of(asked, hours.get(node.id())));

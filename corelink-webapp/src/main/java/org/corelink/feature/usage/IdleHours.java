@@ -17,14 +17,14 @@ record IdleHours(byte[] bytes) {
 
     /** The readings of a GPU: means, and the greatest utilisation of each step. */
     private record Course(
-List<MetricSeries> all,
+            List<MetricSeries> all,
             List<@Nullable Integer> utilization,
             List<@Nullable Integer> memory,
             List<@Nullable Integer> power,
             @Nullable Integer totalMiB) {
         private static Course of(List<MetricSeries> series, @Nullable Integer totalMiB) {
             return new Course(
-series,
+                    series,
                     values(series, GpuMetric.UTILIZATION.key() + "_max"),
                     values(series, GpuMetric.MEMORY_USED.key()),
                     values(series, GpuMetric.POWER.key()),

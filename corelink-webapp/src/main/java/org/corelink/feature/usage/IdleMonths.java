@@ -97,8 +97,10 @@ final class IdleMonths {
     private static Map<NodeId, Map<Integer, @Nullable Integer>> memory(ClusterView view) {
         Map<NodeId, Map<Integer, @Nullable Integer>> memory = new HashMap<>();
         for (NodeView node : view.nodes()) {
-            node.state().gpus().forEach(gpu -> memory.computeIfAbsent(node.id(), _ -> new TreeMap<>())
-                    .put(gpu.index(), gpu.reading().memoryTotalMiB()));
+            node.state()
+                    .gpus()
+                    .forEach(gpu -> memory.computeIfAbsent(node.id(), _ -> new TreeMap<>())
+                            .put(gpu.index(), gpu.reading().memoryTotalMiB()));
         }
         return memory;
     }
@@ -126,9 +128,16 @@ final class IdleMonths {
             }
         });
         if (!missing.isEmpty()) {
-            readings.forEach(missing, period, (node, history) -> part.nodes.put(
-                    node.value(), new NodeHours(memory.get(node).toString(), IdleHours.of(history, memory.get(node)::get))));
-            if (month != null && readings.start().filter(start -> start.getEpochSecond() < period.end()).isPresent()) {
+            readings.forEach(
+                    missing,
+                    period,
+                    (node, history) -> part.nodes.put(
+                            node.value(),
+                            new NodeHours(memory.get(node).toString(), IdleHours.of(history, memory.get(node)::get))));
+            if (month != null
+                    && readings.start()
+                            .filter(start -> start.getEpochSecond() < period.end())
+                            .isPresent()) {
                 files.write(month, write(part));
             }
         }

@@ -61,9 +61,14 @@ final class IdleSearch {
 
     private CompletableFuture<IdleHosts> begin(UsagePeriod period) {
         pending.incrementAndGet();
-        return CompletableFuture.supplyAsync(() -> search.apply(period), thread).whenComplete((_, _) -> pending.decrementAndGet()).exceptionally(problem -> {
-            LOG.log(System.Logger.Level.WARNING, "the idle hosts of " + period.inWords() + " are unknown", problem);
-            return IdleHosts.NONE;
-        });
+        return CompletableFuture.supplyAsync(() -> search.apply(period), thread)
+                .whenComplete((_, _) -> pending.decrementAndGet())
+                .exceptionally(problem -> {
+                    LOG.log(
+                            System.Logger.Level.WARNING,
+                            "the idle hosts of " + period.inWords() + " are unknown",
+                            problem);
+                    return IdleHosts.NONE;
+                });
     }
 }

@@ -217,10 +217,9 @@ final class MonthlySums {
 
         /** The invented past of simulated nodes is longer than their hours. */
         private List<GpuEnergy> storedEnergy(HoursTable table) {
-            Set<NodeId> published = table.nodesWithEnergy(period);
             long end = period.to().truncatedTo(ChronoUnit.MINUTES).getEpochSecond();
-            List<GpuEnergy> all = inputs.readings.energy(
-                    new HistoryPeriod(steps.start(), end, steps.step()), node -> !published.contains(node));
+            List<GpuEnergy> all =
+                    inputs.readings.energy(new HistoryPeriod(steps.start(), end, steps.step()), table.lackingEnergy());
             LocalDate first = table.first();
             if (first == null ? !dropsSimulated : !first.isAfter(period.first())) {
                 return all;

@@ -9,6 +9,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.AbstractList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -60,9 +61,8 @@ public class UsagePage {
     private int rowCount;
     private MemoryBudget.Share memory = () -> {};
 
-    // The drawing of the row that is being rendered.
-    private @Nullable String drawnRow;
-    private UsageDays.@Nullable Columns drawing;
+    /** The one that is being rendered. */
+    private @Nullable UsageRow row;
 
     private List<RunLine> runs = List.of();
 
@@ -213,16 +213,37 @@ public class UsagePage {
     }
 
     /** The GPU-hours of a line by day; null if it has none. */
-    @SuppressWarnings("ThreadPriorityCheck") // See the comment at the call.
-    public UsageDays.@Nullable Columns days(String name) {
+    UsageDays.@Nullable Columns days(String name) {
+        return report().days().of(name).orElse(null);
+    }
+
+    /** The lines with their drawings. Each is made when it is rendered, so that they aren't all in memory. */
+    public List<UsageRow> getRows() {
+        return new AbstractList<>() {
+            @Override
+            public UsageRow get(int index) {
+                return row(lines.get(index));
+            }
+
+            @Override
+            public int size() {
+                return lines.size();
+            }
+        };
+    }
+
+    @SuppressWarnings(
+            "ThreadPriorityCheck") // Virtual threads aren't preempted, so a long table would hold up other requests.
+    private UsageRow row(UsageLines.Line line) {
         // Faces asks several times.
-        if (!name.equals(drawnRow)) {
-            drawnRow = name;
-            drawing = report().days().of(name).orElse(null);
-            // Virtual threads aren't preempted, so a long table would hold up other requests.
+        if (row == null || !row.getName().equals(line.name())) {
+            boolean isUser = getGroup().equals(UsageGroups.USER) && !line.name().isEmpty();
+            boolean isOpen = isUser && line.name().equals(address.open());
+            String toggle = isUser ? toggle(line.name()) + (isOpen ? "#lines" : "#open") : "";
+            row = new UsageRow(line, days(line.name()), toggle, isOpen);
             Thread.yield();
         }
-        return drawing;
+        return row;
     }
 
     /** The user whose runs are listed; empty for none. */
@@ -236,7 +257,7 @@ public class UsagePage {
     }
 
     /** The address that lists the runs of a user, or none if they are listed. */
-    public String toggle(String user) {
+    String toggle(String user) {
         return address.with(UsageAddress.OPEN, user.equals(address.open()) ? "" : user);
     }
 

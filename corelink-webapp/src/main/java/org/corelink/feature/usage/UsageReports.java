@@ -191,6 +191,7 @@ public final class UsageReports {
 
     /** Computes and stores the sums of finished months that lack them, so that no viewer has to wait. Blocks. */
     void prepare() {
+        prices.look();
         try {
             YearMonth current = YearMonth.from(hours.published().date());
             Set<YearMonth> finished = hours.months().headSet(current, false).descendingSet();
@@ -274,7 +275,7 @@ public final class UsageReports {
             return known != null
                     ? known
                     : energyWork.get(whole, () -> {
-                        List<GpuEnergy> read = readings.get().energy(whole, _ -> false);
+                        List<GpuEnergy> read = readings.get().energy(whole, StoredReadings.ByDay.NEVER);
                         energies.put(whole, new SoftReference<>(read));
                         return read;
                     });

@@ -85,8 +85,10 @@ final class PeriodReader {
             for (Place place : file.places()) {
                 GzipMember member = place.member();
                 last = Math.max(last, member.to());
-                if (member.overlaps(period.start(), period.end()) && (member.node().isEmpty() || nodes.contains(member.node()))) {
-                    members.computeIfAbsent(member.node(), _ -> new ArrayList<>()).add(place);
+                if (member.overlaps(period.start(), period.end())
+                        && (member.node().isEmpty() || nodes.contains(member.node()))) {
+                    members.computeIfAbsent(member.node(), _ -> new ArrayList<>())
+                            .add(place);
                 }
             }
             sources.add(new Source(file, isHourly, wanted, members));
@@ -103,7 +105,9 @@ final class PeriodReader {
             source.file.read(source.members.getOrDefault(member, List.of()), bytes -> {
                 RowCursor row = new RowCursor(bytes, source.isHourly ? HOUR_COLUMNS : RowColumns.KEYS.size());
                 while (row.next()) {
-                    Buckets buckets = period.contains(row.time()) && source.wanted.test(row.time()) ? targets.apply(row.node()) : null;
+                    Buckets buckets = period.contains(row.time()) && source.wanted.test(row.time())
+                            ? targets.apply(row.node())
+                            : null;
                     if (buckets != null && source.isHourly) {
                         buckets.addHour(row);
                     } else if (buckets != null) {

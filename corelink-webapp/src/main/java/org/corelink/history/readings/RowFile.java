@@ -83,7 +83,8 @@ record RowFile(Path path) {
                         + place.member().version() + "). Install that release, or move the file away.");
             }
             if (places.size() >= MAX_MEMBERS) {
-                throw new IOException(path + " has more than " + MAX_MEMBERS + " blocks of rows, which is the limit. Move the file away.");
+                throw new IOException(path + " has more than " + MAX_MEMBERS
+                        + " blocks of rows, which is the limit. Move the file away.");
             }
             places.add(place);
             place = placeAt(file, place.end());
@@ -200,7 +201,8 @@ record RowFile(Path path) {
 
     /** A channel is closed if its thread is interrupted, as at the end of the console. */
     private void cut(long end) throws IOException {
-        try (RandomAccessFile file = new RandomAccessFile(RegularFile.requireOrMissing(path).toFile(), "rw")) {
+        try (RandomAccessFile file =
+                new RandomAccessFile(RegularFile.requireOrMissing(path).toFile(), "rw")) {
             file.setLength(end);
         }
     }

@@ -8,10 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import org.corelink.files.CsvField;
 import org.corelink.gossip.NodeId;
 import org.corelink.history.readings.RowFile.Place;
+import org.corelink.history.readings.StoredReadings.ByDay;
 import org.corelink.history.readings.StoredReadings.GpuEnergy;
 
 /**
@@ -31,8 +31,7 @@ final class StoredEnergy {
     private final HistoryPeriod period;
     private int size;
 
-    /** Nodes of which each day is wanted. */
-    private final Predicate<NodeId> byDay;
+    private final ByDay byDay;
 
     /** By node, as it is written in rows. */
     private final Map<String, Map<GpuDay, Double>> wattMinutes = new TreeMap<>();
@@ -42,13 +41,13 @@ final class StoredEnergy {
 
     private record GpuDay(int gpu, LocalDate day) {}
 
-    private StoredEnergy(HistoryPeriod period, Predicate<NodeId> byDay) {
+    private StoredEnergy(HistoryPeriod period, ByDay byDay) {
         this.period = period;
         this.byDay = byDay;
     }
 
     /** Reads the files. The caller holds the lock for reading. */
-    static StoredEnergy of(ReadingFiles files, HistoryPeriod period, Predicate<NodeId> byDay) throws IOException {
+    static StoredEnergy of(ReadingFiles files, HistoryPeriod period, ByDay byDay) throws IOException {
         StoredEnergy energy = new StoredEnergy(period, byDay);
         long minutes = period.start();
         for (YearMonth month : files.months()) {
@@ -88,11 +87,11 @@ final class StoredEnergy {
                 }
                 MemberEnergy known = member.energy();
                 LocalDate day = ReadingFiles.day(member.from());
-                boolean isOneDay = day.equals(ReadingFiles.day(member.to()));
+                LocalDate lastDay = ReadingFiles.day(member.to());
                 if (known != null
                         && member.from() >= start
                         && memberEnd <= period.end()
-                        && (isOneDay || !byDay.test(id(member.node())))) {
+                        && (day.equals(lastDay) || !byDay.isWanted(id(member.node()), day, lastDay))) {
                     known.wattMinutes().forEach((gpu, sum) -> add(member.node(), new GpuDay(gpu, day), sum));
                 } else {
                     cut.add(place);

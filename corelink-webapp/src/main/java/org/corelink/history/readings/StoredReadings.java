@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.corelink.files.FileVersion;
@@ -198,7 +197,10 @@ public final class StoredReadings {
     public void forEach(Collection<NodeId> ids, HistoryPeriod period, BiConsumer<NodeId, PeriodHistory> consumer) {
         Map<String, NodeId> nodes = new HashMap<>();
         ids.forEach(id -> nodes.put(written(id), id));
-        read(nodes.keySet(), period, (node, buckets) -> consumer.accept(nodes.get(node), history(nodes.get(node), buckets, period)));
+        read(
+                nodes.keySet(),
+                period,
+                (node, buckets) -> consumer.accept(nodes.get(node), history(nodes.get(node), buckets, period)));
     }
 
     private PeriodHistory history(NodeId id, Buckets buckets, HistoryPeriod period) {
@@ -238,19 +240,27 @@ public final class StoredReadings {
         }
     }
 
+    /** Chooses where the energy of each single day is needed. That means reading rows instead of stored sums. */
+    @FunctionalInterface
+    public interface ByDay {
+        ByDay NEVER = (_, _, _) -> false;
+
+        boolean isWanted(NodeId node, LocalDate first, LocalDate last);
+    }
+
     /** The energy of each GPU in a period. */
     public List<GpuEnergy> energy(HistoryPeriod period) {
         Map<String, GpuEnergy> gpus = new TreeMap<>();
-        energy(period, _ -> false).forEach(gpu -> gpus.merge(gpu.node() + " " + gpu.gpu(), gpu, GpuEnergy::plus));
+        energy(period, ByDay.NEVER).forEach(gpu -> gpus.merge(gpu.node() + " " + gpu.gpu(), gpu, GpuEnergy::plus));
         return List.copyOf(gpus.values());
     }
 
     /**
      * The energy of all GPUs in a period, by days.
      *
-     * @param byDay nodes of which each day is wanted; others can have the sum of several days
+     * @param byDay where each day is wanted; elsewhere, the result can have the sum of several days
      */
-    public List<GpuEnergy> energy(HistoryPeriod period, Predicate<NodeId> byDay) {
+    public List<GpuEnergy> energy(HistoryPeriod period, ByDay byDay) {
         files.lockToRead();
         try {
             StoredEnergy stored = StoredEnergy.of(files, period, byDay);

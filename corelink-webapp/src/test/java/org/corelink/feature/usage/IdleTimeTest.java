@@ -8,6 +8,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.corelink.feature.usage.IdleHosts.IdleHost;
 import org.corelink.gpu.GpuMetric;
@@ -83,5 +84,30 @@ class IdleTimeTest {
         assertThat(idle.hosts()).isEqualTo(expected);
         assertThat(idle.percent()).isEqualTo(71);
         assertThat(idle.energy()).startsWith(14 * count + "").endsWith("kWh");
+    }
+
+    private static IdleHours part(int firstHour, Map<Integer, List<MetricSeries>> gpus) {
+        long start = START + firstHour * 3_600L;
+        HistoryPeriod period = new HistoryPeriod(start, start + 3 * 3_600, 3_600);
+        return IdleHours.of(new PeriodHistory(period, List.of(), new TreeMap<>(gpus)), _ -> TOTAL_MIB);
+    }
+
+    @Test
+    void storedPartsCountLikeOneHistory() {
+        List<MetricSeries> idle = gpu(List.of(0, 0, 0), 500);
+        IdleHours first = part(0, Map.of(1, idle));
+        assertThat(IdleTime.of(HOURS, List.of(first, part(3, Map.of(1, idle)))).seconds())
+                .isEqualTo(6 * 3_600);
+        assertThat(IdleTime.of(HOURS, List.of(first)).seconds())
+                .as("a gap follows")
+                .isEqualTo(2 * 3_600);
+        List<IdleHours> extended = List.of(first, part(3, Map.of(0, idle, 1, idle)));
+        assertThat(IdleTime.of(HOURS, extended).seconds())
+                .as("GPU 0 is unknown at first")
+                .isEqualTo(2 * 3_600);
+        assertThat(IdleTime.of(new HistoryPeriod(START + 3_600, START + 3 * 3_600, 3_600), extended)
+                        .seconds())
+                .as("GPU 0 is outside of the period")
+                .isEqualTo(2 * 3_600);
     }
 }
