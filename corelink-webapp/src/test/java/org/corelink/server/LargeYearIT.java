@@ -32,8 +32,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** A year of 250 nodes on a server with its real JVM options, which exits if its 256 MB heap is full. */
 class LargeYearIT {
     private static final int NODES = 250;
-    private static final Year YEAR = Year.now(ZoneOffset.UTC).minusYears(1);
-    private static final String PEOPLE = "api/v1/people.csv?period=" + YEAR;
+
+    private final Year year = Year.now(ZoneOffset.UTC).minusYears(1);
+    private final String people = "api/v1/people.csv?period=" + year;
 
     @TempDir
     private Path folder;
@@ -70,7 +71,7 @@ class LargeYearIT {
     private long writeYear(int usersPerNode, int names) throws IOException {
         long lines = 0;
         for (int month = 1; month <= 12; month++) {
-            lines += write(YEAR.atMonth(month), usersPerNode, names);
+            lines += write(year.atMonth(month), usersPerNode, names);
         }
         return lines;
     }
@@ -90,10 +91,10 @@ class LargeYearIT {
         }
     }
 
-    private static InputStream open(ConsoleClient client, HttpClient.Version version) throws Exception {
+    private InputStream open(ConsoleClient client, HttpClient.Version version) throws Exception {
         HttpResponse<InputStream> response = client.http()
                 .send(
-                        HttpRequest.newBuilder(client.uri(PEOPLE))
+                        HttpRequest.newBuilder(client.uri(people))
                                 .version(version)
                                 .build(),
                         HttpResponse.BodyHandlers.ofInputStream());
@@ -101,7 +102,7 @@ class LargeYearIT {
         return response.body();
     }
 
-    private static long downloadedLines(ConsoleClient client) throws Exception {
+    private long downloadedLines(ConsoleClient client) throws Exception {
         try (BufferedReader lines = new BufferedReader(
                 new InputStreamReader(open(client, HttpClient.Version.HTTP_2), StandardCharsets.UTF_8))) {
             return lines.lines().count() - 1;
@@ -120,18 +121,18 @@ class LargeYearIT {
         long lines = writeYear(4, 400);
         withServer(client -> {
             assertThat(downloadedLines(client)).isEqualTo(lines);
-            assertThat(hours(client.get("api/v1/usage.csv?period=" + YEAR).body()))
+            assertThat(hours(client.get("api/v1/usage.csv?period=" + year).body()))
                     .isEqualTo(2.0 * lines);
             try (RandomAccessFile sparse =
-                    new RandomAccessFile(file(YEAR.atMonth(3)).toFile(), "rw")) {
+                    new RandomAccessFile(file(year.atMonth(3)).toFile(), "rw")) {
                 sparse.setLength(1L << 30);
             }
-            for (String path : List.of(PEOPLE, "api/v1/usage.csv?period=" + YEAR, "usage?period=" + YEAR)) {
+            for (String path : List.of(people, "api/v1/usage.csv?period=" + year, "usage?period=" + year)) {
                 HttpResponse<String> refused = client.get(path);
                 assertThat(refused.statusCode()).as(path).isEqualTo(409);
-                assertThat(refused.body()).contains(YEAR + "-03.csv", "256 MiB");
+                assertThat(refused.body()).contains(year + "-03.csv", "256 MiB");
             }
-            assertThat(client.get("usage?period=" + YEAR.atMonth(4)).body()).contains("user399");
+            assertThat(client.get("usage?period=" + year.atMonth(4)).body()).contains("user399");
         });
     }
 
@@ -150,7 +151,7 @@ class LargeYearIT {
             for (String group : List.of("user", "user", "node", "team", "model")) {
                 reports.add(client.http()
                         .sendAsync(
-                                HttpRequest.newBuilder(client.uri("api/v1/usage.csv?period=" + YEAR + "&by=" + group))
+                                HttpRequest.newBuilder(client.uri("api/v1/usage.csv?period=" + year + "&by=" + group))
                                         .build(),
                                 HttpResponse.BodyHandlers.ofString()));
             }
@@ -160,7 +161,7 @@ class LargeYearIT {
             for (InputStream download : stalled) {
                 download.close();
             }
-            assertThat(client.get("usage?period=" + YEAR).body()).contains("first 5,000 of 10,001 rows");
+            assertThat(client.get("usage?period=" + year).body()).contains("first 5,000 of 10,001 rows");
             eventually(() -> {
                 try (var stored = Files.lines(file(current))) {
                     assertThat(stored.anyMatch(line -> line.contains(",console-under-test,")))
@@ -170,7 +171,7 @@ class LargeYearIT {
             });
             for (HttpClient.Version version : HttpClient.Version.values()) {
                 try (InputStream download = open(client, version)) {
-                    Path december = file(YEAR.atMonth(12));
+                    Path december = file(year.atMonth(12));
                     Path moved = Files.move(december, folder.resolve("moved"));
                     assertThatThrownBy(() -> download.transferTo(OutputStream.nullOutputStream()))
                             .as("a failed download must not look complete in " + version)

@@ -68,6 +68,8 @@ record IdleHours(byte[] bytes) {
     @FunctionalInterface
     interface HourConsumer {
         /**
+         * Called in order of time.
+         *
          * @param time its start, UTC seconds
          * @param present GPUs with any reading
          * @param known GPUs with a known utilization

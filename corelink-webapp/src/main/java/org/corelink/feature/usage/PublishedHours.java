@@ -174,6 +174,10 @@ public final class PublishedHours {
             if (newest != null && Math.abs(newest.today() - today()) <= 1) {
                 energy.put(newest.user(), newest);
             }
+            // Otherwise, memory and the hourly save would grow with every user that the node has ever had.
+            long oldest = days.today() - UserDays.MOST;
+            users.values().removeIf(user -> user.today() < oldest);
+            energy.values().removeIf(user -> user.today() < oldest);
             return new NodeHours(host, labels(state), state.host().hours(), users, energy, false);
         });
     }

@@ -221,6 +221,17 @@ class GpuHoursTest {
     }
 
     @Test
+    void usersThatANodeNoLongerPublishesAreKeptOnlyOnDisk() throws IOException {
+        at("2026-09-09T08:00:00Z");
+        publish("ws2", days("anna", 5));
+        hours.save();
+        at("2026-12-04T08:00:00Z");
+        publish("ws2", days("ben", 1));
+        assertThat(published.months()).singleElement().hasToString("2026-12");
+        assertThat(lines("2026")).containsExactly("9 ws2 anna 5 *", "4 ws2 ben 1 *");
+    }
+
+    @Test
     void daysOfAWrongClockAreIgnored() throws IOException {
         at("2026-12-09T08:00:00Z");
         UserDays wrong = days("anna", 5);
