@@ -30,12 +30,11 @@ public record PeopleResources(UsageReports usage) {
                 call.parameter("to"),
                 call.snapshot().time()));
         try {
-            UsageReport report = usage.of(period, call.parameter("by").orElse(""));
-            String lines = new UsageCsv(report, usage.prices().current()).text();
-            return download(
-                    ApiResponse.csv(lines.getBytes(StandardCharsets.UTF_8)),
-                    "usage-" + period.first(),
-                    report.loading());
+            return usage.of(period, call.parameter("by").orElse(""), "", ApiResponse.class, report -> {
+                String lines = new UsageCsv(report, usage.prices().current()).text();
+                return download(
+                        ApiResponse.csv(lines.getBytes(StandardCharsets.UTF_8)), "usage-" + period.first(), report.loading());
+            });
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

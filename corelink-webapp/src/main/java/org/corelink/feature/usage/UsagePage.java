@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
@@ -44,6 +45,9 @@ public class UsagePage {
     /** The texts and the drawing of a row. */
     private static final int ROW_BYTES = 1_000;
 
+    private static final int ROWS_PER_TURN = 25;
+    private static final long PAUSE_NANOS = 2_000_000;
+
     private final ClusterView view;
     private final People people;
     private final UsageAddress address;
@@ -63,6 +67,8 @@ public class UsagePage {
 
     /** The one that is being rendered. */
     private @Nullable UsageRow row;
+
+    private int renderedRows;
 
     private List<RunLine> runs = List.of();
 
@@ -114,14 +120,27 @@ public class UsagePage {
         }
     }
 
-    /** Keeps only the rows that the page shows, because a slow client can hold them for a long time. */
+    /** Only the rows that the page shows, because a slow client can hold them for a long time. */
+    private record Table(UsageReport report, List<UsageLines.Line> lines, int rowCount) {
+        static Table of(UsageReport all, boolean hasCost, String sort) {
+            List<UsageLines.Line> lines = new UsageLines(all.group(), hasCost).of(all.lines(), sort, MAX_ROWS);
+            UsageDays days = all.days().only(lines.stream().map(UsageLines.Line::name));
+            return new Table(all.withoutLines(days), lines, all.lines().size());
+        }
+    }
+
     private void load(UsageReports reports, UsagePeriod asked) throws IOException {
-        UsageReport all = reports.of(asked, address.group());
-        rowCount = all.lines().size();
-        lines = new UsageLines(all.group(), price.isPresent()).of(all.lines(), address.sort(), MAX_ROWS);
-        report = all.withoutLines(all.days().only(lines.stream().map(UsageLines.Line::name)));
+        Table table = reports.of(
+                asked,
+                address.group(),
+                address.sort() + " " + price.isPresent(),
+                Table.class,
+                all -> Table.of(all, price.isPresent(), address.sort()));
+        report = table.report;
+        lines = table.lines;
+        rowCount = table.rowCount;
         idle = reports.idle(asked);
-        energySince = all.isEnergyComplete() ? Optional.empty() : reports.readingsSince();
+        energySince = table.report.isEnergyComplete() ? Optional.empty() : reports.readingsSince();
         memory = reports.pages().take(lines.size() * ROW_BYTES);
     }
 
@@ -232,8 +251,6 @@ public class UsagePage {
         };
     }
 
-    @SuppressWarnings(
-            "ThreadPriorityCheck") // Virtual threads aren't preempted, so a long table would hold up other requests.
     private UsageRow row(UsageLines.Line line) {
         // Faces asks several times.
         if (row == null || !row.getName().equals(line.name())) {
@@ -241,7 +258,10 @@ public class UsagePage {
             boolean isOpen = isUser && line.name().equals(address.open());
             String toggle = isUser ? toggle(line.name()) + (isOpen ? "#lines" : "#open") : "";
             row = new UsageRow(line, days(line.name()), toggle, isOpen);
-            Thread.yield();
+            if (++renderedRows % ROWS_PER_TURN == 0) {
+                // Virtual threads aren't preempted, and yield() doesn't reliably let new requests run.
+                LockSupport.parkNanos(PAUSE_NANOS);
+            }
         }
         return row;
     }

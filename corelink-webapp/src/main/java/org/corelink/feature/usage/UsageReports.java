@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.corelink.cluster.ClusterView;
 import org.corelink.feature.run.RunStatus;
@@ -22,6 +23,7 @@ import org.corelink.feature.usage.UsageReport.UsageLine;
 import org.corelink.files.LimitException;
 import org.corelink.files.MemoryBudget;
 import org.corelink.files.WorkQueue;
+import org.corelink.files.WorkQueue.Work;
 import org.corelink.gossip.NodeId;
 import org.corelink.history.readings.HistoryPeriod;
 import org.corelink.history.readings.StoredReadings;
@@ -53,7 +55,7 @@ public final class UsageReports {
 
     // Recent periods have their own queue, so that they don't wait for a year.
     private final WorkQueue<Object, Object> monthWork = new WorkQueue<>("usage-months", REPORTS);
-    private final WorkQueue<ReportKey, UsageReport> recentWork = new WorkQueue<>("usage-recent", REPORTS);
+    private final WorkQueue<Object, Object> recentWork = new WorkQueue<>("usage-recent", REPORTS);
     private final WorkQueue<HistoryPeriod, List<GpuEnergy>> energyWork = new WorkQueue<>("usage-energy", REPORTS);
 
     /** Open pages ask for the same periods every few seconds. */
@@ -66,10 +68,10 @@ public final class UsageReports {
     private final IdleMonths idleMonths;
 
     /** @param period its name, or its times if it has none. A named period ends now, so equal requests have different times */
-    private record ReportKey(String period, List<String> groups) {
-        static ReportKey of(UsagePeriod period, List<String> groups) {
+    private record ReportKey(String period, List<String> options) {
+        static ReportKey of(UsagePeriod period, List<String> options) {
             return new ReportKey(
-                    period.name().isEmpty() ? period.toString() : period.name() + " " + period.first(), groups);
+                    period.name().isEmpty() ? period.toString() : period.name() + " " + period.first(), options);
         }
     }
 
@@ -132,11 +134,27 @@ public final class UsageReports {
 
     /** The same with another grouping for the case that no node has that label. */
     public UsageReport of(UsagePeriod period, String group, String fallback) throws IOException {
-        ReportKey key = ReportKey.of(period, List.of(group, fallback));
+        return inQueue(period, List.of(group, fallback), UsageReport.class, () -> compute(period, group, fallback));
+    }
+
+    /**
+     * Makes something smaller of a report, on the thread that computes it. So only one large report is in memory at a time.
+     *
+     * @param variant whatever else the result depends on
+     */
+    <T> T of(UsagePeriod period, String group, String variant, Class<T> type, Function<UsageReport, T> reduce)
+            throws IOException {
+        String grouping = group.isEmpty() ? UsageGroups.USER : group;
+        return inQueue(
+                period,
+                List.of(grouping, variant, type.getName()),
+                type,
+                () -> reduce.apply(compute(period, grouping, UsageGroups.USER)));
+    }
+
+    private <T> T inQueue(UsagePeriod period, List<String> options, Class<T> type, Work<Object> work) throws IOException {
         readings.get().requireDisk();
-        return period.isRecent()
-                ? recentWork.get(key, () -> compute(period, group, fallback))
-                : (UsageReport) monthWork.get(key, () -> compute(period, group, fallback));
+        return type.cast((period.isRecent() ? recentWork : monthWork).get(ReportKey.of(period, options), work));
     }
 
     private UsageReport compute(UsagePeriod period, String group, String fallback) throws IOException {
