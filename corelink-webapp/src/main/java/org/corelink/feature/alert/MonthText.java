@@ -34,7 +34,7 @@ record MonthText(Report report, MonthUsage month, MonthUsage before) {
 
     Notification message(Source source) {
         String title = "GPU usage in " + month.name() + " " + month.month().getYear()
-                + (report.label() == null ? "" : ", " + report.subject());
+                + (report.label() == null ? "" : ", " + subject());
         String page = "usage?period=" + month.month() + "&by=" + group();
         return Notification.personal(title, text() + "\n\n" + month.name() + " in CoreLink:", page, source);
     }
@@ -60,8 +60,13 @@ record MonthText(Report report, MonthUsage month, MonthUsage before) {
         UsageLine now = groups(month).getOrDefault(value, NOTHING);
         UsageLine then = groups(before).getOrDefault(value, NOTHING);
         return now.equals(NOTHING) && then.equals(NOTHING)
-                ? "No GPU-hours are known of nodes with the label " + report.subject() + "."
+                ? "No GPU-hours are known of nodes with the label " + subject() + "."
                 : figures(report.subject(), now, then);
+    }
+
+    /** If no node had a label with this name, it may be a mistyped option, whose value may be secret. */
+    private String subject() {
+        return groups(month).isEmpty() && groups(before).isEmpty() ? Secrets.hidden(group()) : report.subject();
     }
 
     private String group() {

@@ -163,6 +163,13 @@ class MonthTextTest {
     }
 
     @Test
+    void valueOfAnUnknownLabelIsNotMailed() throws IOException {
+        Notification mail = text(new Label("kennwort", "hunter2"), true)
+                .message(new Notification.Source("lab", "ws1", "https://ws1/"));
+        assertThat(mail.title() + mail.text()).contains("kennwort=...").doesNotContain("hunter2");
+    }
+
+    @Test
     void namesOfPeopleAreOnlyInMailsThatAskForThem() throws IOException {
         assertThat(text(null, false).text()).doesNotContain("anna", "ben");
         assertThat(text(null, true).text()).contains("\nanna: ", "\nben: ");
