@@ -33,7 +33,9 @@ public record PeopleResources(UsageReports usage) {
             return usage.of(period, call.parameter("by").orElse(""), "", ApiResponse.class, report -> {
                 String lines = new UsageCsv(report, usage.prices().current()).text();
                 return download(
-                        ApiResponse.csv(lines.getBytes(StandardCharsets.UTF_8)), "usage-" + period.first(), report.loading());
+                        ApiResponse.csv(lines.getBytes(StandardCharsets.UTF_8)),
+                        "usage-" + period.first(),
+                        report.loading());
             });
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -152,7 +152,8 @@ public final class UsageReports {
                 () -> reduce.apply(compute(period, grouping, UsageGroups.USER)));
     }
 
-    private <T> T inQueue(UsagePeriod period, List<String> options, Class<T> type, Work<Object> work) throws IOException {
+    private <T> T inQueue(UsagePeriod period, List<String> options, Class<T> type, Work<Object> work)
+            throws IOException {
         readings.get().requireDisk();
         return type.cast((period.isRecent() ? recentWork : monthWork).get(ReportKey.of(period, options), work));
     }
