@@ -8,6 +8,7 @@ import org.apache.coyote.OutputBuffer;
 import org.apache.coyote.Request;
 import org.apache.coyote.Response;
 import org.apache.coyote.http11.filters.GzipOutputFilter;
+import org.apache.coyote.http11.filters.VoidOutputFilter;
 import org.apache.coyote.http2.Http2OutputBuffer;
 import org.apache.coyote.http2.Http2Protocol;
 
@@ -35,6 +36,18 @@ final class CancellableHttp2 extends Http2Protocol {
             ((Http2OutputBuffer) OUTPUT.get(response)).addFilter(new StreamGzip());
         }
         return false;
+    }
+
+    /** Tomcat ends a failed stream normally before it resets it, and clients then ignore the reset. */
+    static void preventNormalEnd(Response response) {
+        if (OUTPUT.get(response) instanceof Http2OutputBuffer output) {
+            output.addFilter(new VoidOutputFilter() {
+                @Override
+                public void end() throws IOException {
+                    throw new CloseNowException("the response is incomplete");
+                }
+            });
+        }
     }
 
     private static final class StreamGzip extends GzipOutputFilter {

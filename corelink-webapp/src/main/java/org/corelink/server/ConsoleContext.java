@@ -32,6 +32,7 @@ final class ConsoleContext {
         context.setRealm(new ConsoleRealm(login.audit()));
         sessions(context, login);
         staticFiles(context);
+        context.getPipeline().addValve(new AbortValve());
         return context;
     }
 

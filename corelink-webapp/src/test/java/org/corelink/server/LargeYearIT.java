@@ -123,6 +123,16 @@ class LargeYearIT {
             assertThat(downloadedLines(client)).isEqualTo(lines);
             assertThat(hours(client.get("api/v1/usage.csv?period=" + year).body()))
                     .isEqualTo(2.0 * lines);
+            // A download that fails midway must not look complete.
+            for (HttpClient.Version version : HttpClient.Version.values()) {
+                try (InputStream download = open(client, version)) {
+                    Path december = file(year.atMonth(12));
+                    Path moved = Files.move(december, folder.resolve("moved"));
+                    assertThatThrownBy(() -> download.transferTo(OutputStream.nullOutputStream()), "%s", version)
+                            .isInstanceOf(IOException.class);
+                    Files.move(moved, december);
+                }
+            }
             try (RandomAccessFile sparse =
                     new RandomAccessFile(file(year.atMonth(3)).toFile(), "rw")) {
                 sparse.setLength(1L << 30);
@@ -169,16 +179,6 @@ class LargeYearIT {
                             .isTrue();
                 }
             });
-            for (HttpClient.Version version : HttpClient.Version.values()) {
-                try (InputStream download = open(client, version)) {
-                    Path december = file(year.atMonth(12));
-                    Path moved = Files.move(december, folder.resolve("moved"));
-                    assertThatThrownBy(() -> download.transferTo(OutputStream.nullOutputStream()))
-                            .as("a failed download must not look complete in " + version)
-                            .isInstanceOf(IOException.class);
-                    Files.move(moved, december);
-                }
-            }
         });
     }
 }
