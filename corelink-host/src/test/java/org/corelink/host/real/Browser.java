@@ -70,6 +70,16 @@ final class Browser implements AutoCloseable {
                 .toList();
     }
 
+    /** Opens the collapsed sections whose heading starts with this text. */
+    void expand(String heading) throws IOException {
+        String script = """
+            for (const summary of document.querySelectorAll('details:not([open]) > summary')) {
+              if (summary.innerText.trim().startsWith(arguments[0])) summary.click();
+            }
+            """;
+        send("POST", session + "/execute/sync", Map.of("script", script, "args", List.of(heading)));
+    }
+
     /** Writes {@code target/screenshots/NAME.png}. */
     void screenshot(String name) throws IOException {
         String png = send("GET", session + "/screenshot", Map.of()).asText();

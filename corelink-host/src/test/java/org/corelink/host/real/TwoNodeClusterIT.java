@@ -105,7 +105,7 @@ class TwoNodeClusterIT {
         await(() -> assertThat(host.rows("free", "node,gpu")).containsExactlyElementsOf(expectedFree()));
         assertThat(host.get("/metrics")
                         .lines()
-                        .filter(line -> line.startsWith("corelink_gpu_free{") && line.endsWith(" 1")))
+                        .filter(line -> line.startsWith("corelink_gpu_free{") && line.matches(".* 1(\\.0)?")))
                 .hasSameSizeAs(expectedFree());
         await(() -> assertThat(host.api("cluster").path("nodes"))
                 .map(node -> node.path("host").asText() + " "
@@ -126,12 +126,13 @@ class TwoNodeClusterIT {
             for (JsonNode node : host.api("cluster").path("nodes")) {
                 String shown = node.path("host").asText();
                 browser.open(host, "/nodes/" + node.path("id").asText());
+                browser.expand("System");
                 browser.screenshot(name + "-node-" + shown);
                 softly.assertThat(browser.texts("body").getFirst()).contains("File system " + DISKS.get(shown));
             }
             browser.open(host, "/?view=gpus&cols=node,gpu,user,reserved");
             browser.screenshot(name + "-gpus");
-            softly.assertThat(tableRows(browser)).containsExactlyElementsOf(expectedRows());
+            softly.assertThat(tableRows(browser)).containsExactlyElementsOf(expectedTable());
             browser.open(host, "/?view=gpus&cols=node,gpu&q=free");
             softly.assertThat(tableRows(browser)).containsExactlyElementsOf(expectedFree());
         }
@@ -170,6 +171,13 @@ class TwoNodeClusterIT {
             rows.add("gpu2," + gpu + "," + user + "," + (podGpus.contains(gpu) ? "training/bert" : ""));
         }
         return rows;
+    }
+
+    /** For a GPU without processes, the table's user column says "free" or flags who has reserved it. */
+    private static List<String> expectedTable() {
+        return expectedRows().stream()
+                .map(row -> row.replaceFirst(",,$", ",free,").replaceFirst(",,(.+)", ",⚑ $1,$1"))
+                .toList();
     }
 
     private static List<String> expectedFree() {
