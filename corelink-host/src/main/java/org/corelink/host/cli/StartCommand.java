@@ -56,12 +56,12 @@ final class StartCommand extends HostCommand {
         if (context.refusesInContainer("restart") || isBlocked(context)) {
             return ExitCode.PREREQUISITE_MISSING;
         }
+        // Before the question and the build, which takes minutes.
+        CertificateStore store = context.announcedStore();
         Optional<ContainerState> replaced = docker.state();
         if (replaced.isPresent() && !new ContainerConsent(context).allowsReplacing(replaced.get())) {
             return ExitCode.FAILED;
         }
-        // Before the build, which takes minutes.
-        CertificateStore store = context.announcedStore();
         Optional<ImageBuild> build = image.build(context);
         if (build.isEmpty() || !provideImage(context, build.get())) {
             return ExitCode.FAILED;
