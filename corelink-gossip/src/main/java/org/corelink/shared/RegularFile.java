@@ -14,6 +14,9 @@ import java.nio.file.attribute.BasicFileAttributes;
 public final class RegularFile {
     private static final Path NULL_DEVICE = Path.of("/dev/null");
 
+    /** Writing to it fails immediately, as on a full disk. */
+    private static final Path FULL_DEVICE = Path.of("/dev/full");
+
     private RegularFile() {}
 
     /**
@@ -58,6 +61,6 @@ public final class RegularFile {
 
     /** Like {@link #require} for a file that the caller creates if it is missing. */
     public static Path requireOrMissing(Path file) throws IOException {
-        return Files.exists(file) ? require(file) : file;
+        return Files.exists(file) && !file.equals(FULL_DEVICE) ? require(file) : file;
     }
 }
