@@ -123,7 +123,7 @@ public final class FreeGpu {
 
     /** The driver reports a load that is known not to exist. */
     private static boolean isStuck(GpuReading reading) {
-        return reading.value(GpuMetric.STUCK_MINUTES) != null;
+        return reading.value(GpuMetric.STUCK_SECONDS) != null;
     }
 
     /**

@@ -135,14 +135,14 @@ public enum GpuMetric {
             "Processes that use the GPU, but that the driver does not list"),
     /** On GH200 and GB200, the page cache and pages of exited processes count as GPU memory in use. */
     NUMA_NODE("numa", 140, Unit.NUMBER, 0, 1_023, "numaNode", "NUMA node of the GPU memory, if Linux manages it"),
-    STUCK_MINUTES(
-            "stuckmin",
+    STUCK_SECONDS(
+            "stuckfor",
             141,
             Unit.NUMBER,
             1,
             Integer.MAX_VALUE,
-            "stuckMinutes",
-            "Minutes of full utilization that no process explains"),
+            "stuckSeconds",
+            "Seconds of full utilization that no process explains, in whole minutes"),
     ASLEEP("asleep", 142, Unit.NUMBER, 1, 1, "asleep", "1 while the GPU is powered down to save energy");
 
     /** The main metrics: every node publishes them, also where space is short. */

@@ -12,7 +12,7 @@ import org.corelink.shared.Impure;
 
 /**
  * Detects GPUs that keep reporting full utilization while nothing runs on them, as some do after a resume, and sets
- * {@link GpuMetric#STUCK_MINUTES}. Only the node itself can tell, because it knows whether it sees every process. Not thread-safe.
+ * {@link GpuMetric#STUCK_SECONDS}. Only the node itself can tell, because it knows whether it sees every process. Not thread-safe.
  */
 @Impure
 public final class StuckLoad implements GpuSource {
@@ -69,7 +69,7 @@ public final class StuckLoad implements GpuSource {
     private Gpu mark(Gpu gpu, long now) {
         long minutes = Duration.ofNanos(now - startNanos.getOrDefault(gpu.index(), now))
                 .toMinutes();
-        return minutes == 0 ? gpu : gpu.with(GpuMetric.STUCK_MINUTES, (int) minutes);
+        return minutes == 0 ? gpu : gpu.with(GpuMetric.STUCK_SECONDS, (int) (60 * minutes));
     }
 
     private static boolean looksStuck(Gpu gpu) {

@@ -125,7 +125,7 @@ public final class GpuConditions {
     static @Nullable String stuck(NodeState state, Gpu gpu) {
         // The utilization arrives with every heartbeat, so it ends the problem before an outdated count of minutes
         // does.
-        return gpu.reading().value(GpuMetric.STUCK_MINUTES) != null && StuckLoad.isFull(gpu.reading())
+        return gpu.reading().value(GpuMetric.STUCK_SECONDS) != null && StuckLoad.isFull(gpu.reading())
                 ? "is stuck at full load with no job"
                 : null;
     }

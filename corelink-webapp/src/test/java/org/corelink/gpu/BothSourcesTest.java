@@ -261,7 +261,7 @@ class BothSourcesTest {
                         GpuMetric.RECOVERY_ACTION,
                         GpuMetric.UNLISTED_PROCESSES,
                         GpuMetric.NUMA_NODE,
-                        GpuMetric.STUCK_MINUTES,
+                        GpuMetric.STUCK_SECONDS,
                         GpuMetric.ASLEEP);
         assertThat(gpu.inventory().pcie())
                 .isEqualTo(new PcieLinks(

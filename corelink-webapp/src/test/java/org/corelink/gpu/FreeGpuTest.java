@@ -126,7 +126,7 @@ class FreeGpuTest {
     @Test
     void stuckLoadIsAFaultAndNoUse() {
         assertThat(reasons(gpu(100, 400, DESKTOP))).containsExactly(Reason.UNLISTED_LOAD);
-        assertThat(reasons(gpu(100, 400, DESKTOP).with(GpuMetric.STUCK_MINUTES, 2)))
+        assertThat(reasons(gpu(100, 400, DESKTOP).with(GpuMetric.STUCK_SECONDS, 120)))
                 .containsExactly(Reason.FAULT);
     }
 

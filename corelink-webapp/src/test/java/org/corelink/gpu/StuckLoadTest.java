@@ -30,22 +30,22 @@ class StuckLoadTest {
         return gpu.with(new GpuReading(gpu.reading().values(), null, processes));
     }
 
-    private @Nullable Integer minutesAfter(int seconds, Gpu gpu) {
+    private @Nullable Integer secondsAfter(int seconds, Gpu gpu) {
         nanos += Duration.ofSeconds(seconds).toNanos();
         driver.set(List.of(gpu));
-        return source.sample().gpus().getFirst().reading().value(GpuMetric.STUCK_MINUTES);
+        return source.sample().gpus().getFirst().reading().value(GpuMetric.STUCK_SECONDS);
     }
 
     @Test
     void loadMustLastAMinuteWithoutABreak() {
-        assertThat(minutesAfter(0, fullLoad())).isNull();
-        assertThat(minutesAfter(59, fullLoad())).isNull();
-        assertThat(minutesAfter(1, fullLoad())).isEqualTo(1);
-        assertThat(minutesAfter(120, fullLoad(GpuProcess.Type.GRAPHICS)))
+        assertThat(secondsAfter(0, fullLoad())).isNull();
+        assertThat(secondsAfter(59, fullLoad())).isNull();
+        assertThat(secondsAfter(1, fullLoad())).isEqualTo(60);
+        assertThat(secondsAfter(120, fullLoad(GpuProcess.Type.GRAPHICS)))
                 .as("with a desktop")
-                .isEqualTo(3);
-        assertThat(minutesAfter(1, fullLoad().with(GpuMetric.UTILIZATION, 80))).isNull();
-        assertThat(minutesAfter(1, fullLoad())).isNull();
+                .isEqualTo(180);
+        assertThat(secondsAfter(1, fullLoad().with(GpuMetric.UTILIZATION, 80))).isNull();
+        assertThat(secondsAfter(1, fullLoad())).isNull();
     }
 
     static Stream<Gpu> possiblyWorking() {
@@ -73,8 +73,8 @@ class StuckLoadTest {
     @ParameterizedTest
     @MethodSource("possiblyWorking")
     void gpuThatMayBeWorkingIsNeverStuck(Gpu gpu) {
-        minutesAfter(0, gpu);
-        assertThat(minutesAfter(3_600, gpu)).isNull();
+        secondsAfter(0, gpu);
+        assertThat(secondsAfter(3_600, gpu)).isNull();
     }
 
     @ParameterizedTest

@@ -91,7 +91,7 @@ final class ProblemExamples {
             case RESTART_ADVISED -> with(gpu(1).with(GpuMetric.RECOVERY_ACTION, 2));
             case RESET_ADVISED -> with(gpu(1).with(GpuMetric.RECOVERY_ACTION, 1));
             case PEERS_ADVISED -> with(gpu(1).with(GpuMetric.RECOVERY_ACTION, 3));
-            case LOAD_STUCK -> with(gpu(1).with(GpuMetric.UTILIZATION, 100).with(GpuMetric.STUCK_MINUTES, 1));
+            case LOAD_STUCK -> with(gpu(1).with(GpuMetric.UTILIZATION, 100).with(GpuMetric.STUCK_SECONDS, 60));
             case MIG_DENIED -> with(GpuCondition.MIG_DENIED);
             case HIDDEN_PROGRAMS -> with(gpu(1).with(GpuMetric.UNLISTED_PROCESSES, 2));
             case FILE_SYSTEM_HANGS ->

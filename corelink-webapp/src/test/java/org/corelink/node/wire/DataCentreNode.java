@@ -134,7 +134,7 @@ public final class DataCentreNode {
         values.remove(GpuMetric.RECOVERY_ACTION);
         values.remove(GpuMetric.UNLISTED_PROCESSES);
         values.remove(GpuMetric.NUMA_NODE);
-        values.remove(GpuMetric.STUCK_MINUTES);
+        values.remove(GpuMetric.STUCK_SECONDS);
         values.remove(GpuMetric.ASLEEP);
         values.remove(GpuMetric.HOST_MEMORY_USED);
         values.put(GpuMetric.PCIE_SENT, 41_234 + index);
