@@ -204,6 +204,21 @@ class SlurmIT {
 
     @Test
     @Tag("release")
+    void gpusOfJobsAreNotFreeOnANodeThatHidesItsUsers() throws IOException {
+        configure(true, "");
+        slurm.sbatch("anna", "--gres=gpu:3" + SCRIPT);
+        host.run("echo 'people = no' >>/etc/corelink.conf");
+        try {
+            host.restartCoreLink();
+            await(() -> assertThat(host.rows("free", "gpu")).containsExactly("3"));
+        } finally {
+            host.run("sed -i '/^people = no/d' /etc/corelink.conf");
+            host.restartCoreLink();
+        }
+    }
+
+    @Test
+    @Tag("release")
     void aServerWithoutRootUsesWhatItMaySee() throws Exception {
         configure(true, "PrivateData=jobs");
         try (AutoCloseable _ = checks.serveWithoutRoot()) {
