@@ -48,6 +48,8 @@ public final class FreeGpu {
         }
         if (hasLoad(gpu.reading())) {
             busyNanos.put(gpu.index(), nowNanos);
+        } else if (isStuck(gpu.reading())) {
+            busyNanos.remove(gpu.index());
         }
         Long busy = busyNanos.get(gpu.index());
         boolean isRecent = busy != null && nowNanos - busy < QUIET.toNanos();

@@ -131,6 +131,14 @@ class FreeGpuTest {
     }
 
     @Test
+    void loadThatTurnsOutToBeStuckWasNoUse() {
+        FreeGpu watch = new FreeGpu();
+        assertThat(freeAt(watch, 100, 0)).isFalse();
+        Gpu stuck = gpu(100, 400, DESKTOP).with(GpuMetric.STUCK_SECONDS, 60);
+        assertThat(reasons(watch.mark(List.of(stuck), 1).getFirst())).containsExactly(Reason.FAULT);
+    }
+
+    @Test
     void reasonOfANewerReleaseIsNotFree() {
         assertThat(isFree(gpu(0, 0, List.of()).with(new Availability(1 << 20)))).isFalse();
     }
