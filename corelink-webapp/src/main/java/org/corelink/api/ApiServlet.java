@@ -65,7 +65,7 @@ public final class ApiServlet extends HttpServlet {
                     : Problem.NOT_POSSIBLE.answer(detail);
         }
         if (UnansweredException.in(failure).isPresent()) {
-            return Problem.NOT_READY.answer("The data folder does not answer. Check its disk, or the file server.");
+            return Problem.NOT_READY.answer("The data directory is not responding. Check its disk or file server.");
         }
         LOG.log(System.Logger.Level.ERROR, "an answer of the API failed", failure);
         return Problem.INTERNAL_ERROR.answer("Internal error. CoreLink's log contains the cause.");

@@ -15,8 +15,8 @@ import org.corelink.shared.Impure;
 public final class SessionFile {
     private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
-    /** Far beyond the size of real session files. */
-    private static final int MAX_BYTES = 64 * 1024 * 1024;
+    /** About 50,000 sessions. The file is read whole, and must fit in the heap. */
+    private static final int MAX_BYTES = 16 * 1024 * 1024;
 
     private final StateFile file;
 
