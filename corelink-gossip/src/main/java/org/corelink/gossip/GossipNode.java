@@ -105,10 +105,12 @@ public final class GossipNode implements AutoCloseable {
      *     to the library ({@code type}, {@code node_id}, {@code timestamp}, {@code seq}, {@code epoch}, {@code id},
      *     {@code inc}, {@code boot}, {@code hears}), or is too long beside an unusually long name
      */
-    public synchronized void publish(Publication publication) {
-        check(config, publication);
-        published = publication;
-        run.agent().publish(publication, false);
+    public void publish(Publication publication) {
+        synchronized (this) {
+            check(config, publication);
+            published = publication;
+            run.agent().publish(publication, false);
+        }
     }
 
     /**
@@ -118,11 +120,13 @@ public final class GossipNode implements AutoCloseable {
      *
      * @throws IllegalArgumentException as {@link #publish}
      */
-    public synchronized void publishNow(Publication publication) {
-        check(config, publication);
-        published = publication;
-        run.agent().publish(publication, true);
-        run.thread().wake();
+    public void publishNow(Publication publication) {
+        synchronized (this) {
+            check(config, publication);
+            published = publication;
+            run.agent().publish(publication, true);
+            run.thread().wake();
+        }
     }
 
     /**
@@ -147,10 +151,12 @@ public final class GossipNode implements AutoCloseable {
      *
      * @throws IllegalArgumentException if it is the ring of another cluster
      */
-    public synchronized void use(Keyring keyring) {
-        run.agent().use(keyring);
-        config = config.withMode(config.mode(), Optional.of(keyring));
-        run.thread().wake();
+    public void use(Keyring keyring) {
+        synchronized (this) {
+            run.agent().use(keyring);
+            config = config.withMode(config.mode(), Optional.of(keyring));
+            run.thread().wake();
+        }
     }
 
     /**
@@ -166,11 +172,13 @@ public final class GossipNode implements AutoCloseable {
      *
      * @throws IllegalArgumentException if there are more than {@value GossipConfig#DEFAULT_MAX_MEMBERS}
      */
-    public synchronized void usePeers(List<Inet4Address> peers) {
-        GossipConfig.checkPeers(peers);
-        run.agent().use(peers);
-        config = config.withPeers(peers);
-        run.thread().wake();
+    public void usePeers(List<Inet4Address> peers) {
+        synchronized (this) {
+            GossipConfig.checkPeers(peers);
+            run.agent().use(peers);
+            config = config.withPeers(peers);
+            run.thread().wake();
+        }
     }
 
     /**
