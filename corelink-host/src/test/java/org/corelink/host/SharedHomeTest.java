@@ -13,7 +13,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The launchers in a home directory that nodes with different CPUs share. {@code CPU} is what {@code uname -m} prints. */
 class SharedHomeTest {
-    private static final Path SOURCES = Path.of(System.getProperty("corelink.sources"));
+    private static final Path SOURCES =
+            Path.of(System.getProperty("corelink.root", "..")).toAbsolutePath().normalize();
 
     /** Replaces Maven. */
     private static final String CLONE = """

@@ -17,7 +17,9 @@ class TimeZoneScriptTest {
     private Path etc;
 
     private String zone() throws InterruptedException {
-        String script = System.getProperty("corelink.sources") + "/docker/time-zone";
+        String script = Path.of(System.getProperty("corelink.root", ".."), "docker/time-zone")
+                .toAbsolutePath()
+                .toString();
         return ChildProcess.run(Command.of(script, etc.toString()), _ -> {}).text();
     }
 
