@@ -88,8 +88,10 @@ record SimulatedGpu(
     SimulatedGpu next(SplittableRandom random, double extraHeat) {
         SimulatedJob nextJob = random.nextDouble() < JOB_CHANGE ? SimulatedJob.random(random) : job.after(1);
         double noise = nextJob.load() == 0 ? 0 : random.nextDouble(-0.04, 0.04);
-        double nextLoad = clamp(load + 0.4 * (nextJob.load() - load) + noise);
-        double nextMemory = clamp(memory + 0.2 * (nextJob.memory() - memory));
+        // Load and memory end with their process.
+        boolean isUnused = nextJob.pid() == 0;
+        double nextLoad = isUnused ? 0 : clamp(load + 0.4 * (nextJob.load() - load) + noise);
+        double nextMemory = isUnused ? nextJob.memory() : clamp(memory + 0.2 * (nextJob.memory() - memory));
         double goal = celsius(nextLoad, extraHeat);
         return new SimulatedGpu(
                 card,

@@ -15,7 +15,7 @@ import org.corelink.gpu.GpuProcess.Owner;
  * @param seconds for which it has been running
  */
 record SimulatedJob(double load, double memory, int pid, long seconds) {
-    private static final SimulatedJob NONE = new SimulatedJob(0, 0.01, 0, 0);
+    private static final SimulatedJob NONE = new SimulatedJob(0, 0.002, 0, 0);
     private static final double FREE_SHARE = 0.25;
 
     /** Of all GPUs: a program holds their memory and does not compute. */

@@ -31,7 +31,7 @@ public record SimulatedPast(Map<NodeId, Integer> numbers, long end) {
     private static final double FREE_AT_NIGHT = 0.4;
 
     private static final double NOISE = 0.04;
-    private static final double FREE_MEMORY = 0.01;
+    private static final double FREE_MEMORY = 0.002;
 
     public SimulatedPast {
         numbers = Map.copyOf(numbers);
