@@ -52,10 +52,15 @@ final class CarrierWatch {
         return ProcFiles.read(task.resolve("stat"));
     }
 
+    private boolean isSaturated() {
+        return scheduler.getQueuedVirtualThreadCount() > 0 && scheduler.getMountedVirtualThreadCount() >= usual;
+    }
+
     /** Called every second. */
     void look() {
         int carriers = scheduler.getParallelism();
-        boolean areBlocked = scheduler.getQueuedVirtualThreadCount() > 0 && !isAnyRunning.getAsBoolean();
+        // Reading the threads takes a while. Carriers that have finished their work meanwhile are idle, not blocked.
+        boolean areBlocked = isSaturated() && !isAnyRunning.getAsBoolean() && isSaturated();
         if (areBlocked && wereBlocked && carriers < MOST) {
             scheduler.setParallelism(Math.min(2 * carriers, MOST));
             LOG.log(

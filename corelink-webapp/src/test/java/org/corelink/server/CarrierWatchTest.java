@@ -67,6 +67,24 @@ class CarrierWatchTest {
         assertThat(carriersAfter(1)).isEqualTo(2);
     }
 
+    /** A download waits for each of its parts, so its thread is often queued for an instant. */
+    @Test
+    void idleCarriersAreNotBlocked() {
+        scheduler.queued = 1;
+        assertThat(carriersAfter(10)).isEqualTo(2);
+        CarrierWatch slow = new CarrierWatch(scheduler, () -> {
+            scheduler.mounted = 0;
+            scheduler.queued = 0;
+            return false;
+        });
+        for (int i = 0; i < 2; i++) {
+            scheduler.mounted = 2;
+            scheduler.queued = 1;
+            slow.look();
+        }
+        assertThat(scheduler.parallelism).isEqualTo(2);
+    }
+
     @Test
     void busyCarriersAreEnough() {
         scheduler.mounted = 2;
