@@ -35,6 +35,9 @@ public final class AllocationWatch implements AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
 
+    /** Looking for a scheduler lists all processes, so a node without one looks less often. {@link #renew} always looks. */
+    private static final int INTERVALS_WITHOUT_SCHEDULER = 4;
+
     /** A read that takes longer hangs. It's enough for two calls of scontrol that time out. */
     static final Duration READ_TIMEOUT = Duration.ofSeconds(10);
 
@@ -73,7 +76,7 @@ public final class AllocationWatch implements AutoCloseable {
         SlurmJobs slurm = new SlurmJobs(root, System.getenv(), ChildProcess::run, InstantSource.system());
         AllocationWatch watch =
                 new AllocationWatch(List.of(slurm, new PodGpus(root, InstantSource.system())), gpus, onChange);
-        watch.pollers.forEach(poller -> poller.thread.repeat(poller.task, INTERVAL, () -> poller.poll(false)));
+        watch.pollers.forEach(poller -> poller.thread.repeat(poller.task, INTERVAL, poller::tick));
         return watch;
     }
 
@@ -134,6 +137,7 @@ public final class AllocationWatch implements AutoCloseable {
         private volatile @Nullable Result result;
         private volatile @Nullable Long readingSince;
         private volatile @Nullable Future<?> lateRead;
+        private int ticks;
 
         Poller(AllocationSource source) {
             this.source = source;
@@ -175,6 +179,14 @@ public final class AllocationWatch implements AutoCloseable {
             List<Reservation> unknown = new ArrayList<>(known.unknown());
             unknown.addAll(Reservation.unknown(gpus, source.scheduler() + ": " + reason));
             return new Allocations(true, known.identified(), unknown, known.warnings());
+        }
+
+        void tick() {
+            Result last = result;
+            ticks = (ticks + 1) % INTERVALS_WITHOUT_SCHEDULER;
+            if (last == null || last.allocations().isPresent() || ticks == 0) {
+                poll(false);
+            }
         }
 
         void poll(boolean skipCache) {
