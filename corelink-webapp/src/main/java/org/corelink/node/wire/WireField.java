@@ -442,7 +442,6 @@ sealed interface WireField<T> {
                                     GpuFields.PCIE_NOW,
                                     GpuFields.DRIVER,
                                     GpuFields.REASON,
-                                    GpuFields.NOT_FREE,
                                     GpuFields.THROTTLE,
                                     LabelField.LABELS,
                                     AlertFields.CERTIFICATE,
@@ -457,7 +456,8 @@ sealed interface WireField<T> {
                                     NodeFields.LINKS,
                                     MetricFields.of(NodeMetric.DISK_TOTAL),
                                     NodeFields.KERNEL,
-                                    MetricFields.of(NodeMetric.LOAD_1)),
+                                    MetricFields.of(NodeMetric.LOAD_1),
+                                    GpuFields.NOT_FREE),
                             furtherQuantities(),
                             Stream.of(
                                     GpuFields.UUID,
