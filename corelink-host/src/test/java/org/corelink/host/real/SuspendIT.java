@@ -93,6 +93,9 @@ class SuspendIT {
     }
 
     private static String state(RealHost viewer, String node) throws IOException {
-        return viewer.rows("node:" + node, "node,state").getFirst().substring((node + ",").length());
+        // A sleeping node has several words in this cell, with commas.
+        return viewer.api("rows.json?cols=state&q=node:" + node)
+                .at("/rows/0/state")
+                .asText();
     }
 }
