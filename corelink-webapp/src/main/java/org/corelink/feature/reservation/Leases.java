@@ -31,6 +31,9 @@ final class Leases {
     /** In this time, a program that a server has started begins to use its GPU. */
     private static final Duration LOADING = Duration.ofMinutes(10);
 
+    /** How long the search for a job's remaining processes waits for a sample of the GPUs. Without a limit, a lost GPU would block reboots. */
+    private static final Duration SAMPLE_TIMEOUT = Duration.ofMinutes(1);
+
     private final LeaseFile file;
     private final Programs programs;
     private final List<Lease> held;
@@ -41,6 +44,9 @@ final class Leases {
 
     /** When programs have returned GPUs, by index. */
     private final Map<Integer, Duration> returned = new HashMap<>();
+
+    /** Since when the samples lack one of a job's GPUs, as after a restart of the server. */
+    private final Map<RunningProcess, Duration> unsampledSince = new HashMap<>();
 
     Leases(Path data, Programs programs) {
         this.programs = programs;
@@ -101,10 +107,11 @@ final class Leases {
      */
     void endOld(List<Gpu> gpus, Moment now) {
         held.replaceAll(lease -> lease.at(now));
+        unsampledSince.keySet().retainAll(held.stream().map(Lease::process).toList());
         for (Lease lease : List.copyOf(held)) {
             if (lease.isOver(now)) {
                 end(List.of(lease), now);
-            } else if (lease.isDoubted(now) || !programs.isRunning(lease.process())) {
+            } else if (canSearch(lease, gpus, now) && (lease.isDoubted(now) || !programs.isRunning(lease.process()))) {
                 CompletableFuture<Optional<Successor>> search =
                         searches.computeIfAbsent(lease.process(), _ -> programs.successor(lease, gpus, waiting()));
                 if (search.isDone()) {
@@ -113,6 +120,19 @@ final class Leases {
                 }
             }
         }
+    }
+
+    /** Containers and services are only recognized by the GPUs that they were given. */
+    private boolean canSearch(Lease lease, List<Gpu> gpus, Moment now) {
+        if (gpus.stream()
+                .map(Gpu::index)
+                .toList()
+                .containsAll(lease.reservation().gpus())) {
+            unsampledSince.remove(lease.process());
+            return true;
+        }
+        Duration since = unsampledSince.computeIfAbsent(lease.process(), _ -> now.uptime());
+        return since.plus(SAMPLE_TIMEOUT).compareTo(now.uptime()) <= 0;
     }
 
     /** After a failure, the next look searches again. */

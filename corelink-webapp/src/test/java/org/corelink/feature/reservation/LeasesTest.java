@@ -209,6 +209,61 @@ class LeasesTest {
         assertThat(next.reservations()).isEmpty();
     }
 
+    /** A container is recognized by its GPUs, which a server that has just started doesn't know yet. */
+    @Test
+    void jobThatExitedDuringARestartKeepsItsGpusUntilTheyAreSampled() {
+        GpuRequest job = add(open(), request("anna", 1));
+        running.remove(job.process());
+        Leases restarted = open();
+        look(restarted, List.of(), NONE);
+        assertThat(restarted.reservations()).hasSize(1);
+
+        RunningProcess container = new RunningProcess(900, 0, 900);
+        running.add(container);
+        left.put(job.process(), new Successor(container, true));
+        look(restarted, NONE);
+        assertThat(restarted.of(List.of(0))).extracting(Lease::process).containsExactly(container);
+    }
+
+    @Test
+    void jobWhoseGpuIsMissingFromTheSampleKeepsItWithoutDelayingOtherJobs() {
+        Leases leases = open();
+        GpuRequest missing = add(leases, request("anna", 1));
+        GpuRequest sampled = add(leases, request("ben", 1));
+        List<Integer> own = gpus(leases, missing);
+        running.clear();
+        look(leases, GPUS.stream().filter(gpu -> !own.contains(gpu.index())).toList(), NONE);
+        assertThat(gpus(leases, missing)).isEqualTo(own).hasSize(1);
+        assertThat(gpus(leases, sampled)).isEmpty();
+        look(leases, NONE);
+        assertThat(leases.reservations()).isEmpty();
+    }
+
+    @Test
+    void eachGapInTheSamplesGetsItsOwnMinute() {
+        Leases leases = open();
+        GpuRequest job = add(leases, request("anna", 2));
+        look(leases, List.of(), NONE);
+        look(leases, NONE);
+        now = now.plusSeconds(120);
+        running.clear();
+        look(leases, GPUS.subList(0, 1), NONE);
+        assertThat(gpus(leases, job)).hasSize(2);
+    }
+
+    @Test
+    void jobThatExitedReleasesItsGpusAfterAMinuteWithoutASample() {
+        Leases leases = open();
+        running.remove(add(leases, request("anna", 1)).process());
+        look(leases, List.of(), NONE);
+        now = now.plusSeconds(59);
+        look(leases, List.of(), NONE);
+        assertThat(leases.reservations()).hasSize(1);
+        now = now.plusSeconds(1);
+        look(leases, List.of(), NONE);
+        assertThat(leases.reservations()).isEmpty();
+    }
+
     @Test
     void gpuBelongsToAllThatAProgramHasLeftRunning() {
         Leases leases = open();
