@@ -40,6 +40,9 @@ public final class RenewalAgent implements AutoCloseable {
     private final RepeatFilter warnings = new RepeatFilter();
     private final TaskThread timer = new TaskThread("agent");
 
+    /** Whether the timer's previous renewal failed. */
+    private boolean lastRenewalFailed;
+
     /**
      * Does nothing before {@link #start} or {@link #renew}.
      *
@@ -111,12 +114,18 @@ public final class RenewalAgent implements AutoCloseable {
         LOG.log(System.Logger.Level.INFO, "Issued a new certificate for this node ({0})", reason);
     }
 
-    private void renewOrLog() {
+    void renewOrLog() {
         try {
             renew();
+            lastRenewalFailed = false;
         } catch (StoreException | JoinException | IOException e) {
             String message = ErrorText.of(e);
-            if (!timer.isEnding() && warnings.isNew(message)) {
+            // The CA node opens its port up to one interval after the first join, and closes it while it restarts.
+            boolean mayRecover = !lastRenewalFailed && e instanceof JoinException failure && !failure.isRejection();
+            lastRenewalFailed = true;
+            if (mayRecover) {
+                LOG.log(System.Logger.Level.DEBUG, "Certificate and key renewal will be retried: {0}", message);
+            } else if (!timer.isEnding() && warnings.isNew(message)) {
                 LOG.log(System.Logger.Level.WARNING, "Certificate and key renewal failed: {0}", message);
             }
         }
