@@ -36,6 +36,11 @@ final class AlertRecords {
     /** Length of a brief silence. */
     static final Duration SILENCE = Duration.ofHours(1);
 
+    // Facts that are looked up for each problem, every two seconds. See fact().
+    private static final int SILENT = AlertSubject.hash("silent");
+    private static final int SILENT_TO_THE_END = AlertSubject.hash("silent to the end");
+    private static final int SILENT_UNTIL = AlertSubject.hash("silent until");
+
     private final Map<Integer, AlertRecord> records = new HashMap<>();
 
     /** Records to publish first, with the time of their last change. */
@@ -116,12 +121,12 @@ final class AlertRecords {
     }
 
     private static int silence(int alert, boolean toTheEnd) {
-        return fact(alert, toTheEnd ? "silent to the end" : "silent");
+        return alert ^ (toTheEnd ? SILENT_TO_THE_END : SILENT);
     }
 
     /** The fact whose record has the time of the end. */
     private static int silenceUntil(int alert) {
-        return fact(alert, "silent until");
+        return alert ^ SILENT_UNTIL;
     }
 
     private boolean hasOpen(int alert) {

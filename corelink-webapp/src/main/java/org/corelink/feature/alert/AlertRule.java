@@ -43,17 +43,26 @@ public record AlertRule(String name, String meaning, Delays delays, Check check)
      * Something that is wrong.
      *
      * @param gpu index of the GPU; null for the whole node
+     * @param ownText null if the text is the problem's, which is only formatted when it's needed
      * @param since when it began or happened; null if unknown
      * @param problem its facts; null for a custom rule, and after a restart
      */
     record Finding(
             @Nullable Integer gpu,
-            String text,
+            @Nullable String ownText,
             @Nullable Instant since,
             @Nullable Problem problem) {
         /** One without facts. */
         Finding(@Nullable Integer gpu, String text) {
             this(gpu, text, null, null);
+        }
+
+        Finding(Problem problem) {
+            this(problem.gpu(), null, problem.since(), problem);
+        }
+
+        String text() {
+            return ownText == null ? Objects.requireNonNull(problem).text() : ownText;
         }
     }
 }

@@ -29,6 +29,7 @@ import org.corelink.feature.job.JobTracker;
 import org.corelink.feature.usage.UsageReports;
 import org.corelink.files.FolderWatch;
 import org.corelink.files.SettingsFile.SettingsException;
+import org.corelink.gossip.NodeId;
 import org.corelink.node.alert.AlertCopy;
 import org.corelink.node.alert.AlertReading;
 import org.corelink.shared.Impure;
@@ -244,18 +245,17 @@ public final class AlertService implements AutoCloseable {
         Optional<Channel> mail =
                 settings.channels(Channel.Type.USER_MAIL).stream().findFirst();
         List<Personal> present = new PersonalMessages(view, runs.runs(), runs.ended())
-                .all(result.alerts()).stream()
-                        .filter(message ->
-                                mail.isPresent() ? result.isSender() : isForTerminals(message, result, view, now))
-                        .toList();
+                .all(
+                        result.alerts(),
+                        node -> mail.isPresent() ? result.isSender() : isForTerminals(node, result, view, now));
         users.due(present, view, now).forEach(message -> deliver(message, mail, settings));
     }
 
     /** Without mail, each console writes to the terminals of its node, unless another console has the settings and may send mail. */
-    private boolean isForTerminals(Personal message, Result result, ClusterView view, Moment now) {
+    private boolean isForTerminals(NodeId node, Result result, ClusterView view, Moment now) {
         return now.nanos() - startNanos > START
                 && (result.candidates().isEmpty() || file.state().copy() != null)
-                && view.node(message.node()).filter(NodeView::self).isPresent();
+                && view.node(node).filter(NodeView::self).isPresent();
     }
 
     private void deliver(Personal message, Optional<Channel> mail, AlertSettings settings) {

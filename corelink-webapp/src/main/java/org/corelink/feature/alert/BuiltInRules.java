@@ -64,11 +64,14 @@ final class BuiltInRules {
 
     private static List<Finding> find(String key, NodeView node) {
         // Without streams: this runs for each rule and each heartbeat.
+        if (node.log().isEmpty()) {
+            return List.of();
+        }
         List<Finding> found = new ArrayList<>();
         for (List<Problem> problems : List.of(node.log().problems(), node.log().notes())) {
             for (Problem problem : problems) {
                 if (problem.key().equals(key) && isAlert(problem.kind())) {
-                    found.add(new Finding(problem.gpu(), problem.text(), problem.since(), problem));
+                    found.add(new Finding(problem));
                 }
             }
         }

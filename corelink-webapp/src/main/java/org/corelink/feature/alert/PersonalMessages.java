@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
@@ -79,24 +80,25 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
         }
     }
 
-    /** The messages that apply now, also those that were sent before. */
-    List<Personal> all(List<Alert> alerts) {
+    /** The messages about these nodes that apply now, including those that were already sent. */
+    List<Personal> all(List<Alert> alerts, Predicate<NodeId> nodes) {
         List<Personal> all = new ArrayList<>();
         alerts.stream()
                 .filter(alert -> alert.isActive() && alert.subject().rule().equals(BuiltInRules.HELD))
+                .filter(alert -> nodes.test(alert.subject().node()))
                 .forEach(alert -> all.addAll(idle(alert)));
         view.nodes().stream()
-                .filter(NodeView::isAlive)
+                .filter(node -> node.isAlive() && nodes.test(node.id()))
                 .forEach(node -> node.state().host().reservations().reservations().stream()
                         .filter(each -> each.job() && each.unusedSince() != null)
                         .map(each -> unused(node, each))
                         .forEach(all::add));
         runs.stream()
-                .filter(JobStatus::isStalled)
+                .filter(run -> run.isStalled() && nodes.test(nodeOf(run.job())))
                 .map(PersonalMessages::stalled)
                 .forEach(all::add);
         ended.stream()
-                .filter(JobStatus::isFinal)
+                .filter(run -> run.isFinal() && nodes.test(nodeOf(run.job())))
                 .filter(run -> run.duration().compareTo(LONG) >= 0
                         || run.newsOfFailure().isPresent())
                 .map(PersonalMessages::ended)
@@ -269,8 +271,12 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
                 run.number() == null ? List.of() : keys(run, kind, ""),
                 title,
                 run.isUserGuessed() ? text + "\n" + GUESSED : text,
-                run.gpus().getFirst().key().node(),
+                nodeOf(run),
                 run.address());
+    }
+
+    private static NodeId nodeOf(Job run) {
+        return run.gpus().getFirst().key().node();
     }
 
     /** Two close starts are in the same period of at least one of two series, which are shifted by half a period. */

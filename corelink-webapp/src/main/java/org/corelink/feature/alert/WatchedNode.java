@@ -77,10 +77,12 @@ final class WatchedNode {
      * @param sinceNanos since when the rule finds it
      * @param lastNanos when it was found last
      * @param start when it began, perhaps before the rule found it
+     * @param text the finding's, kept because formatting it for each heartbeat is expensive
      */
-    private record Episode(AlertRule rule, long sinceNanos, long lastNanos, Instant start, Finding finding) {
+    private record Episode(
+            AlertRule rule, long sinceNanos, long lastNanos, Instant start, Finding finding, String text) {
         Episode earlier(long nanos, boolean isEvent) {
-            return new Episode(rule, sinceNanos - nanos, isEvent ? lastNanos - nanos : lastNanos, start, finding);
+            return new Episode(rule, sinceNanos - nanos, isEvent ? lastNanos - nanos : lastNanos, start, finding, text);
         }
     }
 
@@ -106,7 +108,8 @@ final class WatchedNode {
                                     since,
                                     rule.isEvent() ? since : Long.MAX_VALUE,
                                     alert.since(),
-                                    new Finding(alert.subject().gpu(), alert.text()))));
+                                    new Finding(alert.subject().gpu(), alert.text()),
+                                    alert.text())));
         }
     }
 
@@ -119,7 +122,9 @@ final class WatchedNode {
             checked = rules;
             checkedNanos = now.nanos();
             Set<AlertSubject> found = new HashSet<>();
-            rules.forEach(rule -> found.addAll(check(rule, isReported, now)));
+            for (AlertRule rule : rules) {
+                check(rule, isReported, now, found);
+            }
             episodes.entrySet()
                     .removeIf(entry -> hasEnded(entry.getValue(), rules, now)
                             || (entry.getValue().rule().isEvent() && !found.contains(entry.getKey())));
@@ -151,22 +156,20 @@ final class WatchedNode {
                 || now.nanos() - episode.lastNanos() > Delays.SHOWN.toNanos();
     }
 
-    /** Returns what the rule has found. */
-    private List<AlertSubject> check(AlertRule rule, Predicate<AlertSubject> isReported, Moment now) {
+    /** Adds the rule's findings to {@code found}. */
+    private void check(AlertRule rule, Predicate<AlertSubject> isReported, Moment now, Set<AlertSubject> found) {
         List<Finding> findings = rule.check().find(view, now);
         if (findings.isEmpty()
                 || (rule.name().equals(BuiltInRules.REBOOT)
                         && isReported.test(new AlertSubject(BuiltInRules.DOWN, view.id(), null)))) {
-            return List.of();
+            return;
         }
-        List<AlertSubject> found = new ArrayList<>();
         for (Finding finding : findings) {
             for (AlertSubject subject : subjects(rule, finding, findings, isReported)) {
                 episodes.put(subject, episode(rule, finding, episodes.get(subject), now));
                 found.add(subject);
             }
         }
-        return found;
     }
 
     /**
@@ -191,6 +194,7 @@ final class WatchedNode {
 
     private Episode episode(AlertRule rule, Finding finding, @Nullable Episode before, Moment now) {
         Instant start = Objects.requireNonNullElse(finding.since(), now.time());
+        String text = before != null && before.finding().equals(finding) ? before.text() : finding.text();
         boolean isEvent = rule.isEvent();
         if (before == null || (isEvent ? !before.start().equals(start) : !goesOn(before, now))) {
             long begin = isEvent ? now.nanosAt(start) : now.nanos();
@@ -198,10 +202,10 @@ final class WatchedNode {
             boolean isNext = isEvent
                     && before != null
                     && begin - before.lastNanos() <= rule.hold().toNanos();
-            return new Episode(rule, isNext ? before.sinceNanos() : begin, now.nanos(), start, finding);
+            return new Episode(rule, isNext ? before.sinceNanos() : begin, now.nanos(), start, finding, text);
         }
         Instant first = before.start().isBefore(start) ? before.start() : start;
-        return new Episode(rule, before.sinceNanos(), isEvent ? before.lastNanos() : now.nanos(), first, finding);
+        return new Episode(rule, before.sinceNanos(), isEvent ? before.lastNanos() : now.nanos(), first, finding, text);
     }
 
     /** Whether it was found not long ago, and the node was readable since then. */
@@ -226,7 +230,7 @@ final class WatchedNode {
                 alerts.add(new Alert(
                         subject,
                         view.name(),
-                        episode.finding().text(),
+                        episode.text(),
                         episode.start(),
                         Phase.ACTIVE,
                         rest(rule.hold(), episode.sinceNanos(), now),

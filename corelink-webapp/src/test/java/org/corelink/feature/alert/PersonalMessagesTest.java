@@ -64,7 +64,7 @@ class PersonalMessagesTest {
     }
 
     private static List<Personal> messages(List<JobStatus> runs, List<JobStatus> ended, Alert... alerts) {
-        return new PersonalMessages(VIEW, runs, ended).all(List.of(alerts));
+        return new PersonalMessages(VIEW, runs, ended).all(List.of(alerts), _ -> true);
     }
 
     @Test
@@ -76,9 +76,17 @@ class PersonalMessagesTest {
     }
 
     @Test
+    void onlyTheChosenNodesHaveMessages() {
+        JobStatus stalled = new JobStatus(RUN, START, 1, 2, List.of(), null);
+        PersonalMessages messages = new PersonalMessages(VIEW, List.of(stalled), List.of(ended(7_200)));
+        assertThat(messages.all(List.of(idle()), new NodeId("ws7")::equals)).hasSize(4);
+        assertThat(messages.all(List.of(idle()), new NodeId("ws8")::equals)).isEmpty();
+    }
+
+    @Test
     void guessedUserIsToldSoAndGetsNoKillCommand() {
         ClusterView view = Views.view(1, PeopleTest.node("ws7", null, "anna?", "ben"));
-        List<Personal> messages = new PersonalMessages(view, List.of(), List.of()).all(List.of(idle()));
+        List<Personal> messages = new PersonalMessages(view, List.of(), List.of()).all(List.of(idle()), _ -> true);
         assertThat(messages.getFirst().text()).contains("isn't certain").doesNotContain("kill");
         assertThat(messages.getLast().text()).doesNotContain("certain").endsWith("kill 7");
     }
@@ -87,7 +95,7 @@ class PersonalMessagesTest {
     @Test
     void podsAndContainersGetNoMessage() {
         ClusterView view = Views.view(1, PeopleTest.node("ws7", null, "container:anna", "training/bert-0", "ben"));
-        assertThat(new PersonalMessages(view, List.of(), List.of()).all(List.of(idle())))
+        assertThat(new PersonalMessages(view, List.of(), List.of()).all(List.of(idle()), _ -> true))
                 .extracting(Personal::user)
                 .containsExactly("ben");
     }
@@ -117,7 +125,7 @@ class PersonalMessagesTest {
         Reservation own = new Reservation(List.of(2), "ben", START.plusSeconds(600), "thesis", START, false);
         ReservationReading reading = new ReservationReading(List.of(shell, own), null, List.of());
         ClusterView view = Views.view(1, Views.saying(node, node.state().with(reading)));
-        List<Personal> messages = new PersonalMessages(view, List.of(), List.of()).all(List.of());
+        List<Personal> messages = new PersonalMessages(view, List.of(), List.of()).all(List.of(), _ -> true);
         assertThat(messages).singleElement().satisfies(message -> {
             assertThat(message.user()).isEqualTo("anna");
             assertThat(message.text()).startsWith("Your shell on ws7 hasn't used GPUs 0, 1 since ");
