@@ -97,6 +97,9 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** The worst problem of the GPU, or of its node if that prevents its use. A row without GPU has the problems of its node. */
     public Optional<Problem> problem() {
+        if (!node.isInTrouble()) {
+            return Optional.empty();
+        }
         return problems()
                 .filter(problem -> gpu == null || problem.concerns(gpu.index()))
                 .findFirst();
@@ -128,11 +131,18 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** Whether the GPU is reserved or allocated, and has no known user. */
     public boolean isKept() {
-        return users().isEmpty() && reservations().stream().anyMatch(each -> !each.isUnidentified());
+        List<Reservation> reservations = reservations();
+        return !reservations.isEmpty()
+                && users().isEmpty()
+                && reservations.stream().anyMatch(each -> !each.isUnidentified());
     }
 
     /** Who computes on the GPU, each once; empty if that is nobody, or unknown. */
     public List<String> users() {
+        List<GpuProcess> processes = reading().processes();
+        if (processes == null || processes.isEmpty()) {
+            return List.of();
+        }
         return computing()
                 .map(process -> process.owner().user())
                 .filter(Objects::nonNull)

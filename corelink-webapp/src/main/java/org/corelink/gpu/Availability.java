@@ -1,6 +1,5 @@
 package org.corelink.gpu;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,7 +64,12 @@ public record Availability(int mask) {
     }
 
     private static int maskOf(Reason... reasons) {
-        return Arrays.stream(reasons).mapToInt(reason -> reason.mask).reduce(0, (a, b) -> a | b);
+        // Without streams: this runs several times for each GPU of each heartbeat.
+        int mask = 0;
+        for (Reason reason : reasons) {
+            mask |= reason.mask;
+        }
+        return mask;
     }
 
     public boolean isFree() {
@@ -78,7 +82,12 @@ public record Availability(int mask) {
 
     /** The most telling reason; empty if the GPU is free. */
     public Optional<Reason> reason() {
-        return REASONS.stream().filter(this::has).findFirst();
+        for (Reason reason : REASONS) {
+            if (has(reason)) {
+                return Optional.of(reason);
+            }
+        }
+        return Optional.empty();
     }
 
     public List<Reason> reasons() {

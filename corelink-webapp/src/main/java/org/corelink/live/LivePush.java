@@ -223,7 +223,7 @@ public final class LivePush implements AutoCloseable {
             message.ifPresent(channel::broadcast);
             if (nowNanos - alertsNanos >= Pacing.SUMMARY.toNanos()) {
                 alertsNanos = nowNanos;
-                channel.showAlerts(sources.alerts().getAsInt());
+                channel.showAlerts(sources.alerts());
             }
         } catch (RuntimeException e) {
             // The next update starts at the same view, so that nothing is lost.
@@ -319,6 +319,6 @@ public final class LivePush implements AutoCloseable {
         void broadcast(LiveMessage message);
 
         /** Sends the number of active alerts to the pages that get nothing else. */
-        void showAlerts(int count);
+        void showAlerts(IntSupplier count);
     }
 }

@@ -11,6 +11,7 @@ import jakarta.servlet.http.HttpSessionListener;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.atmosphere.client.TrackMessageSizeInterceptor;
 import org.atmosphere.cpr.ApplicationConfig;
@@ -193,10 +194,10 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel,
     }
 
     @Override
-    public void showAlerts(int count) {
+    public void showAlerts(IntSupplier count) {
         Broadcaster open = broadcaster;
         if (open != null && forms.onlyAlerts() > 0) {
-            var _ = open.broadcast(Integer.toString(count));
+            var _ = open.broadcast(Integer.toString(count.getAsInt()));
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntSupplier;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.ViewChange;
@@ -40,8 +41,8 @@ class LivePushTest {
         private final BlockingQueue<Integer> alerts = new LinkedBlockingQueue<>();
 
         @Override
-        public void showAlerts(int count) {
-            alerts.add(count);
+        public void showAlerts(IntSupplier count) {
+            alerts.add(count.getAsInt());
         }
 
         @Override

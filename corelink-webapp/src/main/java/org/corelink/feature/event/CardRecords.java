@@ -55,6 +55,9 @@ public record CardRecords(Map<String, List<CardEvent>> events, long last) {
     }
 
     CardRecords with(Collection<CardEvent> news, long newest) {
+        if (news.isEmpty()) {
+            return new CardRecords(events, newest);
+        }
         Map<String, List<CardEvent>> next = new HashMap<>(events);
         for (CardEvent event : news) {
             List<CardEvent> all = new ArrayList<>(next.getOrDefault(event.card(), List.of()));
@@ -65,7 +68,7 @@ public record CardRecords(Map<String, List<CardEvent>> events, long last) {
     }
 
     /** The records after a look at these nodes and the new events of the log; what is new for a card is added to {@code news}. */
-    CardRecords after(List<NodeView> nodes, EventLog log, Instant now, List<CardEvent> news) {
+    CardRecords after(Collection<NodeView> nodes, EventLog log, Instant now, List<CardEvent> news) {
         List<ClusterEvent> latest = log.after(last);
         for (NodeView node : nodes) {
             for (Gpu gpu : node.state().gpus()) {

@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -17,7 +20,9 @@ import org.corelink.cluster.ViewChange;
 import org.corelink.cluster.ViewChange.NodeChange;
 import org.corelink.feature.event.CardRecords.Slot;
 import org.corelink.files.WriteLog;
+import org.corelink.gossip.NodeId;
 import org.corelink.history.EventLog;
+import org.corelink.history.EventLog.ClusterEvent;
 import org.corelink.history.JsonLines;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
@@ -99,8 +104,7 @@ public final class CardStore implements AutoCloseable {
         List<CardEvent> news = new ArrayList<>();
         ClusterView view = views.get();
         EventLog newest = log.get();
-        boolean hasEvents = newest.last() != records.last();
-        records = records.after(hasEvents ? view.nodes() : changed(view), newest, now, news);
+        records = records.after(withNews(view, newest.after(records.last())), newest, now, news);
         looked = view;
         if (!news.isEmpty()) {
             broken = records.brokenSlots();
@@ -108,10 +112,14 @@ public final class CardStore implements AutoCloseable {
         }
     }
 
-    private List<NodeView> changed(ClusterView view) {
-        return ViewChange.between(looked, view).nodes().stream()
-                .map(NodeChange::after)
-                .toList();
+    /** The nodes that have changed since the last look, or that these events are about. */
+    private Collection<NodeView> withNews(ClusterView view, List<ClusterEvent> events) {
+        Map<NodeId, NodeView> nodes = new LinkedHashMap<>();
+        for (NodeChange change : ViewChange.between(looked, view).nodes()) {
+            nodes.put(change.after().id(), change.after());
+        }
+        events.forEach(event -> view.node(event.news().node()).ifPresent(node -> nodes.put(node.id(), node)));
+        return nodes.values();
     }
 
     private void write(List<CardEvent> news) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.corelink.history.EventLog.ClusterEvent;
 import org.corelink.history.EventLog.EventDetails;
 import org.corelink.shared.JsonObject;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class CardRecordsTest {
     private static final Instant NOW = Instant.parse("2026-12-21T03:04:00Z");
@@ -60,6 +62,23 @@ class CardRecordsTest {
                 List.of(new EventDetails(EventKind.GPU_LOST, node.id(), node.name(), List.of(3), 1, "GPU is lost")),
                 NOW);
         look(node);
+    }
+
+    /** An event is recorded after a delay, so the node's state may be the same as at the previous look. */
+    @Test
+    void storeRecordsAFaultOfANodeThatHasNotChanged(@TempDir Path data) {
+        NodeView node = host("ws1", "GPU-a");
+        ClusterView view = Views.view(1, node, host("ws2", "GPU-b"));
+        try (CardStore store = new CardStore(data, () -> view, () -> log)) {
+            store.look(NOW);
+            lose(node);
+            store.look(NOW);
+            store.look(NOW);
+        }
+        assertThat(CardStore.in(data).of("GPU-a"))
+                .extracting(CardEvent::problem)
+                .containsExactly("", "gpu-lost");
+        assertThat(CardStore.in(data).of("GPU-b")).hasSize(1);
     }
 
     @Test
