@@ -265,7 +265,7 @@
           <!-- Our classes as a jar, also for the class path of corelink-host. -->
           <archiveClasses>true</archiveClasses>
           <attachClasses>true</attachClasses>
-          <warSourceExcludes>assets/*.js</warSourceExcludes>
+          <warSourceExcludes>assets/*.js,assets/*.css</warSourceExcludes>
           <webResources>
             <resource>
               <directory>${project.build.directory}/scripts</directory>
