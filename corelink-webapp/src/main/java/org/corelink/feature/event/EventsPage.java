@@ -144,6 +144,10 @@ public class EventsPage {
         return search.isFiltered();
     }
 
+    public int getCapacity() {
+        return EventLog.CAPACITY;
+    }
+
     public int getTotal() {
         return slice.total();
     }
