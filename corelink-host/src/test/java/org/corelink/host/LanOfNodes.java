@@ -102,7 +102,8 @@ public final class LanOfNodes implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        // With its namespace goes the other end of each cable.
+        // The kernel removes a namespace and its cables in the background, but the next test needs this name now.
+        ip("link", "delete", CABLE);
         for (String namespace : namespaces.reversed()) {
             ip("netns", "delete", namespace);
         }

@@ -101,7 +101,7 @@ enum BrokenTwin {
     FEW_CONNECTIONS(
             "connections that are held without a word",
             tomcat -> protocol(tomcat).setMaxConnections(100)),
-    ENDLESS_PATIENCE("requests that never end", tomcat -> protocol(tomcat).setConnectionTimeout(60_000)),
+    ENDLESS_PATIENCE("requests that never end", tomcat -> protocol(tomcat).setConnectionTimeout(600_000)),
     PARAMETERS_OF_ANY_KIND("names that no file can have", tomcat -> remove(tomcat, ParametersValve.class)),
 
     STATE_IN_THE_PAGE(

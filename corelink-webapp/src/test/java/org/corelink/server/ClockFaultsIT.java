@@ -117,13 +117,20 @@ class ClockFaultsIT extends Endurance {
         start();
         settlePort();
         try (ConsoleClient person = signedIn()) {
-            for (long step : List.of(24 * HOUR, -24 * HOUR)) {
+            for (long step : List.of(HOUR, -24 * HOUR)) {
                 server.terminate();
                 step(step);
                 start();
                 awaitService();
                 assertThat(isIn(person)).as("after %s s", step).isTrue();
             }
+            server.terminate();
+            step(24 * HOUR);
+            start();
+            awaitService();
+            assertThat(isIn(person))
+                    .as("a stopped server can't tell a clock that was set forward from a host that slept")
+                    .isFalse();
         }
         requireNothingUnexpected();
     }

@@ -11,6 +11,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.corelink.exec.FileServer;
 import org.corelink.exec.HungFolder;
@@ -34,6 +36,9 @@ class StandstillIT extends Endurance {
     private static final String NODE = "console-under-test";
     private static final int CLIENTS = 4;
     private static final int PAGES = 50;
+
+    /** Without a pause, the user's pages would take the CPU from the invented requests. */
+    private static final Duration BETWEEN_PAGES = Duration.ofMillis(200);
 
     /** With a word in place of {@code %s} that no request had before. */
     private static final List<String> INVENTED = List.of(
@@ -67,10 +72,10 @@ class StandstillIT extends Endurance {
                 int client = i;
                 clients.add(threads.submit(() -> send(client, requests / CLIENTS)));
             }
-            measure(
-                    requests + " invented requests",
-                    user,
-                    () -> !clients.stream().allMatch(Future::isDone));
+            measure(requests + " invented requests", user, () -> {
+                LockSupport.parkNanos(BETWEEN_PAGES.toNanos());
+                return !clients.stream().allMatch(Future::isDone);
+            });
             for (Future<?> client : clients) {
                 client.get();
             }
@@ -196,17 +201,17 @@ class StandstillIT extends Endurance {
 
     private void measure(String phase, ConsoleClient user) throws Exception {
         int[] left = {PAGES};
-        measure(phase, user, () -> left[0]-- > 0);
+        measure(phase, user, () -> --left[0] > 0);
     }
 
     /** Opens a page again and again, and prints how long it took. */
     private static void measure(String phase, ConsoleClient user, BooleanSupplier goesOn) throws Exception {
         List<Long> times = new ArrayList<>();
-        while (goesOn.getAsBoolean()) {
+        do {
             long begin = System.nanoTime();
             assertThat(user.get("cluster.xhtml").statusCode()).isEqualTo(200);
             times.add(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin));
-        }
+        } while (goesOn.getAsBoolean());
         Collections.sort(times);
         System.out.printf(
                 "%d pages beside %s: median %d ms, slowest %d ms%n",

@@ -10,11 +10,13 @@ import org.corelink.server.SharedConsole;
 import org.corelink.server.SharedUser;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestBrowser;
+import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -87,25 +89,29 @@ class BrowserIT extends SharedConsole {
         requireNoReload();
     }
 
+    /** On its own server, because the shared one reports the GPUs of earlier tests as missing. */
     @Tag("release")
     @Test
-    void gpusThatComeAndGoChangeTheRows() throws Exception {
-        console().nvidiaSmi().set("count", "2");
-        browser.signIn(WITH_STATE, account);
-        browser.await("two GPUs", () -> !cell("console-under-test", 1, "model").isEmpty());
-        browser.run("window.notReloaded = true");
-        console().nvidiaSmi().set("count", "3");
-        browser.await(
-                "a third GPU", () -> !cell("console-under-test", 2, "model").isEmpty());
-        console()
-                .nvidiaSmi()
-                .set("mode", "exit 9 NVIDIA-SMI has failed because it couldn't communicate with the driver");
-        browser.await("the reason", () -> cell("console-under-test", 0, "state").contains("driver"));
-        console().nvidiaSmi().set("mode", "ok");
-        browser.await(
-                "no reason any more",
-                () -> cell("console-under-test", 0, "state").equals("online"));
-        requireNoReload();
+    void gpusThatComeAndGoChangeTheRows(@TempDir Path folder) throws Exception {
+        try (TestingConsole own = TestingConsole.builder(folder).start()) {
+            browser.close();
+            browser = new TestBrowser(own.port());
+            browser.signIn(WITH_STATE, account);
+            browser.await(
+                    "two GPUs", () -> !cell("console-under-test", 1, "model").isEmpty());
+            browser.run("window.notReloaded = true");
+            own.nvidiaSmi().set("count", "3");
+            browser.await(
+                    "a third GPU", () -> !cell("console-under-test", 2, "model").isEmpty());
+            own.nvidiaSmi().set("mode", "exit 9 NVIDIA-SMI has failed because it couldn't communicate with the driver");
+            browser.await(
+                    "the reason", () -> cell("console-under-test", 0, "state").contains("driver"));
+            own.nvidiaSmi().set("mode", "ok");
+            browser.await(
+                    "no reason any more",
+                    () -> cell("console-under-test", 0, "state").equals("online"));
+            requireNoReload();
+        }
     }
 
     @Test

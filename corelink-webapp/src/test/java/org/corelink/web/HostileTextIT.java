@@ -1,6 +1,7 @@
 package org.corelink.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.testing.Eventually.eventually;
 
 import java.io.IOException;
 import java.net.DatagramPacket;
@@ -68,8 +69,10 @@ class HostileTextIT {
             new Page("cluster.xhtml", List.of(), ".none"),
             new Page("machine.xhtml?id=00000bad00000001", List.of("main"), ".none"),
             new Page("alerts", List.of(".now .where a"), ".none"),
-            new Page("alerts?view=history", List.of(), ".none"),
-            new Page("events.xhtml?kind=%s", List.of(".events .name"), ".slice a[href*=before]"));
+            new Page("alerts?view=history", List.of(), ".none"));
+
+    private static final Page EVENTS =
+            new Page("events.xhtml?kind=", List.of(".events .name"), ".slice a[href*=before]");
 
     @TempDir
     private Path folder;
@@ -89,18 +92,35 @@ class HostileTextIT {
                 shout(console, some);
                 awaitHeard(browser, some);
                 for (Page page : PAGES) {
-                    String path = page.path().formatted(from == 0 ? "joined" : "renamed");
-                    browser.open(path);
-                    for (String cell : page.cells()) {
-                        browser.await(path + " to show all in " + cell, () -> shows(browser, page, cell, some));
-                    }
-                    nothingHasRun(browser);
+                    check(browser, page, some);
                 }
+                checkEvents(browser, some);
             }
             for (int from = 0; from < texts.size(); from += TEXTS_PER_URL) {
                 jobPageShows(browser, String.join(" ", texts.subList(from, from + TEXTS_PER_URL)));
             }
         }
+    }
+
+    private static void check(TestBrowser browser, Page page, List<String> texts) {
+        browser.open(page.path());
+        for (String cell : page.cells()) {
+            browser.await(page.path() + " to show all in " + cell, () -> shows(browser, page, cell, texts));
+        }
+        nothingHasRun(browser);
+    }
+
+    /** A node with a new name counts as new if the server has forgotten it in the meantime. */
+    private static void checkEvents(TestBrowser browser, List<String> texts) {
+        eventually(() -> {
+            List<String> shown = new ArrayList<>();
+            for (String kind : List.of("joined", "renamed")) {
+                browser.open(EVENTS.path() + kind);
+                shown.addAll(shown(browser, EVENTS, EVENTS.cells().getFirst()));
+                nothingHasRun(browser);
+            }
+            assertThat(texts).allMatch(text -> shown.stream().anyMatch(one -> one.contains(text)));
+        });
     }
 
     /** The job page takes the names of the user and the program from its URL. */
@@ -121,7 +141,7 @@ class HostileTextIT {
         nothingHasRun(browser);
     }
 
-    private static boolean shows(TestBrowser browser, Page page, String cell, List<String> texts) {
+    private static List<String> shown(TestBrowser browser, Page page, String cell) {
         String here = browser.place();
         List<String> shown = new ArrayList<>(browser.texts(cell));
         for (String more = more(browser, page); !more.isEmpty(); more = more(browser, page)) {
@@ -131,6 +151,11 @@ class HostileTextIT {
         if (!browser.place().equals(here)) {
             browser.open(here.substring(1));
         }
+        return shown;
+    }
+
+    private static boolean shows(TestBrowser browser, Page page, String cell, List<String> texts) {
+        List<String> shown = shown(browser, page, cell);
         // A node says one of them.
         List<String> expected = page.path().startsWith("machine") ? texts.subList(1, 2) : texts;
         return expected.stream()

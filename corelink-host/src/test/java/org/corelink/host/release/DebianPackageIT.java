@@ -52,7 +52,7 @@ class DebianPackageIT {
         assertThat(Shell.run(
                         "sh",
                         "-c",
-                        "cp \"$0\"/*.deb \"$1\"",
+                        "cp \"$0\"/*_$(dpkg --print-architecture).deb \"$1\"",
                         RELEASE.toString(),
                         root.resolve("tmp/" + PACKAGE).toString()))
                 .isEqualTo("\n0");
