@@ -15,8 +15,9 @@ sealed interface Scenario permits Join, Quiet, Crash, Restart, Unplug, Loss, Pau
     private static SequencedMap<String, Scenario> all() {
         SequencedMap<String, Scenario> all = new LinkedHashMap<>();
         all.put("join", new Join(0));
-        all.put("join25", new Join(25));
+        // Before any packet loss: a node that has missed heartbeats gets unicast copies for the next five minutes.
         all.put("quiet", new Quiet());
+        all.put("join25", new Join(25));
         all.put("crash", new Crash());
         all.put("restart", new Restart());
         all.put("unplug", new Unplug(0, Figure.UNPLUG_LAST, Figure.REPLUG_LAST));
