@@ -13,7 +13,7 @@ import tools.jackson.databind.JsonNode;
 /** The manual's lists of resources and metrics are generated. */
 class ApiDocumentTest {
     private static final Path MANUAL = Path.of("../src/site/markdown");
-    private static final Pattern HELP = Pattern.compile("(?m)^# HELP (\\w+) (.*)$");
+    private static final Pattern HELP = Pattern.compile("(?m)^# HELP (\\w+) ");
 
     @Test
     void apiListsTheResourcesOfTheDescription() throws IOException {
@@ -37,14 +37,13 @@ class ApiDocumentTest {
     void referenceListsTheExportedMetrics() throws IOException {
         String exported = new String(
                 MetricsText.PROMETHEUS.write(ClusterMetrics.of(Snapshots.full(), false)), StandardCharsets.UTF_8);
-        String rows = HELP.matcher(exported)
+        String names = HELP.matcher(exported)
                 .results()
-                .map(metric -> "| `" + metric.group(1) + "` | " + metric.group(2) + " |\n")
+                .map(metric -> "    " + metric.group(1) + "\n")
                 .sorted()
                 .collect(Collectors.joining());
         GeneratedDocument.check(
                 MANUAL.resolve("prometheus.md"),
-                page -> GeneratedDocument.withTable(
-                        page, "The metrics are generated", "| metric | meaning |\n|---|---|\n" + rows));
+                page -> GeneratedDocument.withTable(page, "The metrics are generated", "\n" + names + "\n"));
     }
 }

@@ -4,12 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.compatibility.GeneratedDocument;
-import org.corelink.gpu.host.GpuVendor;
-import org.corelink.node.Detail;
-import org.corelink.node.machine.HostTrait;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -27,26 +23,16 @@ class ProblemDocumentTest {
                 page -> GeneratedDocument.withTable(
                         page,
                         "The problems are generated",
-                        "| name | problem | level | alert after | next step |\n|---|---|---|---|---|\n" + rows));
+                        "| name | problem | level | alert after |\n|---|---|---|---|\n" + rows));
     }
 
     private static String row(ProblemKind kind) {
-        String command = HostSteps.of(kind.step(), GpuVendor.NVIDIA, Set.of(HostTrait.VERBS))
-                .command()
-                .replace("{node}", "NODE")
-                .replace("{gpu}", "N")
-                .replace("{disk}", "/FOLDER")
-                .replace("|", "\\|");
-        return "| `%s` | %s | %s | %s | %s%s |\n"
+        return "| `%s` | %s | %s | %s |\n"
                 .formatted(
                         kind.key(),
                         kind.meaning(),
                         level(kind.level()),
-                        kind.delays().pause() == null ? inWords(kind.delays().alert()) : moment(kind.delays()),
-                        new Problem(kind, 0, null, Detail.NONE, "the node")
-                                .nextStep()
-                                .replace("GPU 0", "the GPU"),
-                        command.isEmpty() ? "" : ": `" + command + "`");
+                        kind.delays().pause() == null ? inWords(kind.delays().alert()) : moment(kind.delays()));
     }
 
     private static String level(Level level) {

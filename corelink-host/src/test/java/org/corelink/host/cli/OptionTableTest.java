@@ -38,11 +38,10 @@ class OptionTableTest {
     }
 
     private static String tables() {
-        StringBuilder text = new StringBuilder("| Command | Flag form | Description |\n|---|---|---|\n");
+        StringBuilder text = new StringBuilder("| Command | Description |\n|---|---|\n");
         for (Subcommand task : Subcommand.values()) {
-            String flags = task.verbs().stream().map(verb -> "`--" + verb + "`").collect(Collectors.joining(", "));
-            text.append("| `" + task.verb() + HelpText.parameters(task.spec()) + "` | " + flags + " | "
-                    + escaped(HelpText.description(task, task.spec())) + " |\n");
+            text.append(
+                    "| `" + task.verb() + HelpText.parameters(task.spec()) + "` | " + escaped(task.summary()) + " |\n");
         }
         text.append("\n| Option | Commands | Description |\n|---|---|---|\n");
         Map<String, List<String>> commands = new LinkedHashMap<>();

@@ -16,7 +16,25 @@ import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
-/** The wire format of a node's launchers. Each report starts with its length, so that a later release can append fields. */
+/**
+ * Section 7 of the payload, which lists running launchers, then those that exited in the last 5 minutes, as many as fit. Numbers are
+ * unsigned, and times are the node's uptime in seconds. Later releases can append fields.
+ *
+ * <pre>
+ * bytes        content
+ * 2            length of the rest
+ * 4, 4         the launcher's PID and start
+ * 1            flags: 1 Slurm batch script, 2 still running
+ * 2            restarts
+ * 1 + 4 each   PIDs between the launcher and its workers
+ * 1 + 4 each   PIDs of the workers. The top bit marks one that has been inactive for 5 minutes
+ * 1 + entries  up to 4 failed workers: GPU (1), time (4), reason
+ * 1            0 running, 1 finished, 2 stopped, 3 failed. Unless 0: time (4) and reason
+ * </pre>
+ *
+ * <p>A reason is 0 (unknown), 1 and an exit code, 2 and a signal, 3 (OOM kill), or 4 and a kernel message with its length. The payload
+ * field {@code failed} only lists workers of jobs that are still running or have failed.
+ */
 final class LauncherSection {
     static final Section<List<LauncherReport>> SECTION =
             new Section<>(7, LauncherSection::write, LauncherSection::read);

@@ -15,7 +15,17 @@ import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node publishes about commands that wait for its GPUs, and about reservations that begin later. Older nodes ignore it, so that they do not reserve GPUs from now on.
+ * Section 2 of the payload: queued commands, and reservations that start later. It's UTF-8 text with up to three kinds of lines, in this
+ * order:
+ *
+ * <ol>
+ *   <li>{@code ?NODE NUMBER MINUTES PLAN} asks another node for a later reservation: its ID, the request number and the duration. These
+ *       requests don't use the field {@code ask}, because earlier releases would reserve the GPUs immediately.
+ *   <li>{@code !USER} names the user of a queued command, for the first four in the queue.
+ *   <li>{@code PLAN} is a reservation on this node that starts later.
+ * </ol>
+ *
+ * <p>PLAN has tab-separated fields: GPU indexes such as {@code 0,1}, start and end in seconds since 1970, user and note.
  *
  * @param waiting users of commands that wait, the next one first
  * @param question for another node, whose booking has a start; null for none

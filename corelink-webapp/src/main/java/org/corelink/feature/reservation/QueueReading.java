@@ -12,6 +12,10 @@ import org.corelink.shared.PrintableText;
 /**
  * The commands that are queued for a node's GPUs, in order. A node publishes as many as fit in a section. {@code NodeMetric.WAITING} has
  * the total.
+ *
+ * <p>Section 9 of the payload is UTF-8 text, and is absent while the queue is empty. Each line stands for consecutive equal commands, with
+ * tab-separated fields: their number, the GPUs that each needs, the node's uptime in seconds when the first was queued, the user and the
+ * command name. Readers ignore further fields and stop at an invalid line.
  */
 record QueueReading(List<Group> groups) {
     static final Section<QueueReading> SECTION = new Section<>(9, QueueReading::write, QueueReading::read);

@@ -13,8 +13,13 @@ import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encodes {@link JobLoad}s. A number is an unsigned LEB128 of its value plus 1, and 0 if it is unknown. Each job and each diagnosis
- * starts with its length, so newer versions can append values.
+ * Section 3 of the payload. A number is an unsigned LEB128 of its value plus 1, or 0 if it's unknown. A block is such a length followed
+ * by its bytes, so later releases can append values. About 40 jobs fit, and the rest are left out.
+ *
+ * <p>Each job is a block: launcher PID, PID on its first GPU, processes, hundredths of a core, CPU wait in percent, RAM in MiB, KB/s read,
+ * KB/s written, I/O wait in percent, and a diagnosis block. The diagnosis is empty, or has the cause (its position in {@code
+ * GpuWait.Cause}), utilization, time in percent, workers, hundredths of a core, total cores, MiB, KB/s, and the neighbor's user and
+ * program as blocks of UTF-8.
  */
 final class JobLoadBytes {
     private static final int MAX_NAME_LENGTH = 32;

@@ -15,8 +15,27 @@ import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Served models as bytes. Each model has its length before it, so that newer versions can append values. Numbers are -1 if they are
- * unknown. Earlier releases read a model up to its list of workers; the rest is the extension.
+ * Section 1 of the payload, which lists up to 8 served models. An unknown number is -1. Later releases can append fields, and earlier
+ * ones stop reading before the extension.
+ *
+ * <pre>
+ * bytes            content
+ * 1                length of the rest
+ * 1 + text         name in UTF-8, up to 120 bytes
+ * 1                engine: 0 other, 1 vLLM, 2 Ollama, 3 llama.cpp, 4 SGLang, 5 LM Studio, 6 llama-swap
+ * 1                reach: 0 unknown, 1 this node only, 2 network, 3 Ray workers only,
+ *                  4 one IP address (sent as 2 here), 5 API on another node
+ * 1                flags: 1 TLS, 2 unloaded until the next request, 4 needs an API key, 8 needs none,
+ *                  16 requests may need another name
+ * 2                port, or 0 wherever earlier releases would build a wrong URL from it
+ * 1 + 2 each       GPU indexes
+ * 2, 2, 1          running requests, waiting requests, percentage of the model on the CPU
+ * 4, 4, 4          tokens per second, minutes since the last request, GPU memory in MiB
+ * 4, 4, 4          the server's PID, the first worker's PID, Wh per million tokens
+ * 1 + 4 each       PIDs of the other workers, as many as fit
+ * 1, 2, 2, 8       extension: exact reach, port, number of models that share the processes, generated tokens
+ * 1 + text, twice  extension: the URL's host and path prefix in ASCII
+ * </pre>
  */
 final class ServedModelBytes {
     private static final int MAX_MODEL_BYTES = 256;

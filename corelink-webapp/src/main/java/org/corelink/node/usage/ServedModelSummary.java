@@ -7,7 +7,8 @@ import org.corelink.node.NodeState;
 import org.corelink.node.Section;
 
 /**
- * What a node's list of served models leaves out.
+ * What a node's list of served models leaves out. It's section 8 of the payload: the total (4 bytes), then the idle servers as in {@link
+ * ServedModelBytes}. It's sent only if the list is truncated or a server is idle.
  *
  * @param total how many models the node serves, including those that have no room in the list
  * @param idleServers servers that load models on request, and have none on a GPU now. They have no name and no GPUs
