@@ -176,6 +176,7 @@
                 <configuration>
                   <includes>
                     <include>org/corelink/testing/**</include>
+                    <include>META-INF/services/**</include>
                   </includes>
                 </configuration>
               </execution>
