@@ -72,7 +72,8 @@ class TopIT {
         tmux("send-keys", "-t", "top", "/", "utl>5");
         assertThat(shows("/utl>5")).contains("Unknown column");
         tmux("send-keys", "-t", "top", "C-u", "node=sim-002 gpu<3", "Enter");
-        assertThat(shows("3 of ")).contains("sim-002").doesNotContain("sim-001");
+        // At the start of a line, because the title may say "13 of 24 GPUs free".
+        assertThat(shows("\n3 of ")).contains("sim-002").doesNotContain("sim-001");
 
         tmux("resize-window", "-t", "top", "-x", "40", "-y", "12");
         String narrow = await(TopIT::pane, pane -> !pane.contains("TEMP") && pane.contains("q quit"));
