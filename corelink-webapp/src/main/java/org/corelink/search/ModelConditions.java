@@ -63,8 +63,7 @@ abstract class ModelConditions extends QueryText {
         if (size.lookingAt()) {
             int start = at;
             at = size.end();
-            Optional<ModelCriterion> fits = fits(size.group(1), start, start);
-            return fits.map(found -> new Criterion.Synonym(((Fits) found).model(), found));
+            return fits(size.group(1), start, start).map(found -> asSize((Fits) found));
         }
         Matcher tag = TAG.matcher(text).region(at, text.length());
         if (tag.lookingAt() && !isKey(tag.group(1))) {
@@ -72,6 +71,11 @@ abstract class ModelConditions extends QueryText {
             return Optional.of(new Serves(tag.group()));
         }
         return Optional.empty();
+    }
+
+    /** A synonym is written as its words, so they have to be read as a size again. */
+    private static Criterion asSize(Fits fits) {
+        return SIZE.matcher(fits.model()).matches() ? new Criterion.Synonym(fits.model(), fits) : fits;
     }
 
     /** Whether the word is a column or a label. */

@@ -119,6 +119,14 @@ class ModelQueryTest {
         assertThat(((Understood) Query.parse(text)).query().toString()).isEqualTo(same);
     }
 
+    /** Links and saved searches contain a query's own text. */
+    @ParameterizedTest
+    @ValueSource(strings = {"70b q4", "70b :70b", "70b (q4)", "8x7b q4/awq", "can run a 70b q4=k model"})
+    void sizeKeepsItsMeaningInTheTextOfTheQuery(String text) {
+        Query query = ((Understood) Query.parse(text)).query();
+        assertThat(Query.parse(query.toString())).isEqualTo(new Understood(query));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"serves:", "cuda>=", "cuda>=new", "fits:anna", "fits:"})
     void missingValuesAreExplained(String text) {
