@@ -10,13 +10,11 @@ import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 
 /** Seeds every jqwik property with the date, so that CI and a developer get the same inputs. {@code -Dcorelink.seed} overrides it. */
 public final class DailySeed implements AroundPropertyHook {
-    private static final long SEED =
-            Long.getLong("corelink.seed", LocalDate.now(ZoneOffset.UTC).toEpochDay());
-
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
         if (context.attributes().seed().isEmpty()) {
-            context.attributes().setSeed(Long.toString(SEED));
+            long today = LocalDate.now(ZoneOffset.UTC).toEpochDay();
+            context.attributes().setSeed(Long.toString(Long.getLong("corelink.seed", today)));
         }
         return property.execute();
     }
