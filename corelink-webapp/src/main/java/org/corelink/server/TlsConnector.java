@@ -20,6 +20,7 @@ final class TlsConnector {
     private static final String COMPRESSIBLE = "text/html,text/css,text/plain,text/xml,text/javascript,"
             + "application/javascript,application/json,application/problem+json,application/openmetrics-text,"
             + "image/svg+xml";
+    private static final int MIN_COMPRESSED_BYTES = 256;
     private static final int MAX_POST_BYTES = 256 * 1024;
     private static final int MAX_PARAMETERS = 1_000;
 
@@ -62,6 +63,8 @@ final class TlsConnector {
         http11.setMaxHttpRequestHeaderSize(MAX_HEADER_BYTES);
         http11.setCompression("on");
         http11.setCompressibleMimeType(COMPRESSIBLE);
+        // Half of the dashboard's scripts are below Tomcat's default of 2,048 bytes.
+        http11.setCompressionMinSize(MIN_COMPRESSED_BYTES);
         http11.addSslHostConfig(tls(files, config.settings().minimumTls()));
         Connector connector = new Connector(http11);
         connector.setPort(config.port());

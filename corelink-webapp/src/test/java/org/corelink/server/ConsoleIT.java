@@ -90,6 +90,17 @@ class ConsoleIT extends SharedConsole {
     }
 
     @Test
+    void smallScriptsAreCompressedToo() throws Exception {
+        try (ConsoleClient client = client()) {
+            URI file = client.uri("assets/tiles.js");
+            assertThat(client.send(HttpRequest.newBuilder(file)).body()).hasSizeBetween(256, 2_047);
+            HttpResponse<String> response =
+                    client.send(HttpRequest.newBuilder(file).header("Accept-Encoding", "gzip"));
+            assertThat(response.headers().firstValue("content-encoding")).contains("gzip");
+        }
+    }
+
+    @Test
     void filesOfThePagesAreKeptForGoodUnderTheAddressesThatPagesUse() throws Exception {
         try (ConsoleClient client = client()) {
             Set<String> used = Pattern.compile("(?:src|href)=\"/(assets/[^\"#]+)")
