@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -26,17 +29,19 @@ import org.corelink.server.Shell;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestBrowser;
 import org.corelink.server.TestingConsole;
+import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsBrowser;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.WindowType;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Guessing, restarts, and accounts that change, over HTTPS with real Linux accounts. Clients come from all of 127/8. */
-@Tag("release")
 @NeedsRoot
 @NeedsBrowser
 class SignInIT {
@@ -389,6 +394,70 @@ class SignInIT {
                   .then(() => done([...seen].sort().join()), (error) => done(String(error)));
                 """, anna.password());
             assertThat(statuses).isEqualTo("200,204");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "?of=alerts", "?of=jobs"})
+    void webSocketWithTheFormerIdGetsNoDataAndIsAskedToReconnect(String query) throws Exception {
+        try (ConsoleClient client = signedIn(anna);
+                ConsoleClient late = stranger()) {
+            String node = new JsonMapper()
+                    .readTree(client.get("api/v1/cluster").body())
+                    .findValue("self")
+                    .asString();
+            String browserCookie = SecureCookie.of("corelink", node, "").name() + "=" + cookie(client);
+            client.post("step-up", Map.of("password", anna.password()));
+            CompletableFuture<String> first = new CompletableFuture<>();
+            WebSocket socket = late.http()
+                    .newWebSocketBuilder()
+                    .header("Cookie", browserCookie)
+                    .header("Origin", "https://localhost:" + server.port())
+                    .buildAsync(
+                            URI.create("wss://localhost:" + server.port() + "/live/push" + query),
+                            new FirstEvent(first))
+                    .join();
+            try {
+                assertThat(first).succeedsWithin(Eventually.PATIENCE).isEqualTo("closed with 1013");
+            } finally {
+                socket.abort();
+            }
+        }
+    }
+
+    private record FirstEvent(CompletableFuture<String> event) implements WebSocket.Listener {
+        @Override
+        public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
+            event.complete("received " + text);
+            return event;
+        }
+
+        @Override
+        public CompletionStage<?> onClose(WebSocket socket, int code, String reason) {
+            event.complete("closed with " + code);
+            return event;
+        }
+    }
+
+    @Test
+    void passwordGivenAgainFailsNoWebSocketHandshake() throws Exception {
+        admit("viewer", anna);
+        try (TestBrowser browser = new TestBrowser(server.port())) {
+            browser.signIn("about.xhtml", anna);
+            browser.run("""
+                window.closeCodes = new Set();
+                const connect = () => {
+                  const socket = new WebSocket(`wss://${location.host}/live/push?of=alerts`);
+                  socket.onopen = () => { setTimeout(() => socket.close(), 200); connect(); };
+                  socket.onclose = ({ code }) => closeCodes.add(code);
+                };
+                connect();
+                """);
+            browser.await("a handshake with the former ID", () -> {
+                browser.confirmPassword(anna.password());
+                assertThat(browser.complaints()).isEmpty();
+                return Boolean.TRUE.equals(browser.run("return closeCodes.has(1013)"));
+            });
         }
     }
 

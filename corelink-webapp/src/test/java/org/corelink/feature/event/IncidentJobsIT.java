@@ -63,8 +63,6 @@ class IncidentJobsIT {
     /** On a busy machine, the tests take longer than the five minutes for which a password counts. */
     @BeforeEach
     void confirmPassword() {
-        // This changes the session ID, so a live page that is still connecting would log a refused handshake.
-        browser.open("about.xhtml");
         browser.confirmPassword(admin.password());
     }
 
