@@ -37,8 +37,8 @@
     <maven.compiler.release>25</maven.compiler.release>
     <!-- Surefire's late @{argLine}; other plug-ins may append. -->
     <argLine/>
-    <!-- Tests with these tags don't run. src/site/markdown/testing.md explains the tags and the tiers that add them. -->
-    <excluded.groups>root,browser,programs,long,release,slow,real</excluded.groups>
+    <!-- Only this suite of corelink-host/src/test/suites.txt runs, unless -Dtest or -Dit.test names tests. -->
+    <corelink.suite>quick</corelink.suite>
     <!-- palantir-java-format parses with the compiler's own parser. -->
     <formatter.exports>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</formatter.exports>
     <!-- See FormatCheck. "apply" also regenerates the tables in the manual. -->
@@ -54,18 +54,13 @@
     <skipTests>false</skipTests>
     <skip.gossip.tests>${maven.test.skip}</skip.gossip.tests>
     <skip.webapp.tests>${maven.test.skip}</skip.webapp.tests>
-    <!-- Benchmarks of whole gossip clusters: their tests need ./verify with its option "all". -->
-    <skip.benchmark.sources>true</skip.benchmark.sources>
     <!-- JVMs for the unit tests of a module. ./verify uses one when it runs the modules in parallel. -->
     <unit.forks>2</unit.forks>
     <!-- Heap of unit tests: a simulated cluster of 1,000 nodes takes most of a gigabyte. -->
     <corelink.test.heap>1g</corelink.test.heap>
     <!-- A test that takes longer hangs, and fails. -->
     <corelink.test.limit>20 m</corelink.test.limit>
-    <!-- How many seeds a simulation runs, and the first one. Without a first one, gossip gets new seeds every day. -->
-    <corelink.seeds>5</corelink.seeds>
-    <corelink.seeds.from/>
-    <corelink.cluster.nodes>16</corelink.cluster.nodes>
+    <corelink.cluster.nodes>64</corelink.cluster.nodes>
     <corelink.simulation.hours>6</corelink.simulation.hours>
     <corelink.simulation.nodes>128</corelink.simulation.nodes>
     <!-- How long each fuzz test runs in the profile "full". -->
@@ -77,9 +72,7 @@
     <!-- For how long they flood a node. -->
     <corelink.flood.seconds>12</corelink.flood.seconds>
     <!-- How many bad datagrams a node gets in each case. -->
-    <corelink.bad.datagrams>20000</corelink.bad.datagrams>
-    <!-- Inputs for each property test. -->
-    <corelink.tries>100</corelink.tries>
+    <corelink.bad.datagrams>100000</corelink.bad.datagrams>
     <!-- Members of the sealed cluster in one JVM: half of the CPU time of their start is for each other's signatures. -->
     <corelink.sealed.nodes>128</corelink.sealed.nodes>
 
@@ -112,6 +105,7 @@
     <selenium.version>4.52.0</selenium.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
+    <jacoco.version>0.8.14</jacoco.version>
     <errorprone.version>2.52.0</errorprone.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
 
@@ -263,14 +257,13 @@
             <forkCount>${unit.forks}</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <jvm>${test.jvm}</jvm>
-            <excludedGroups>${excluded.groups}</excludedGroups>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${corelink.test.limit}</junit.jupiter.execution.timeout.default>
-              <jqwik.tries.default>${corelink.tries}</jqwik.tries.default>
-              <jqwik.database>target/jqwik-database</jqwik.database>
+              <corelink.suite>${corelink.suite}</corelink.suite>
+              <corelink.sources>${maven.multiModuleProjectDirectory}</corelink.sources>
+              <!-- With a database, earlier failures would change the inputs. -->
+              <jqwik.database/>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
-              <corelink.seeds>${corelink.seeds}</corelink.seeds>
-              <corelink.seeds.from>${corelink.seeds.from}</corelink.seeds.from>
               <corelink.cluster.nodes>${corelink.cluster.nodes}</corelink.cluster.nodes>
               <corelink.simulation.hours>${corelink.simulation.hours}</corelink.simulation.hours>
               <corelink.simulation.nodes>${corelink.simulation.nodes}</corelink.simulation.nodes>
@@ -287,9 +280,10 @@
             <skipTests>${skipTests}</skipTests>
             <trimStackTrace>false</trimStackTrace>
             <jvm>${test.jvm}</jvm>
-            <excludedGroups>${excluded.groups}</excludedGroups>
             <systemPropertyVariables>
               <junit.jupiter.execution.timeout.default>${corelink.test.limit}</junit.jupiter.execution.timeout.default>
+              <corelink.suite>${corelink.suite}</corelink.suite>
+              <corelink.sources>${maven.multiModuleProjectDirectory}</corelink.sources>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -401,6 +395,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>org.junit.platform</groupId>
+          <artifactId>junit-platform-launcher</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>org.assertj</groupId>
           <artifactId>assertj-core</artifactId>
         </dependency>
@@ -497,40 +496,89 @@
       </build>
     </profile>
     <profile>
-      <!-- The system tests: ./verify with its option "system" -->
-      <id>system</id>
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
       <properties>
-        <excluded.groups>release,slow,real</excluded.groups>
-        <corelink.seeds>50</corelink.seeds>
-        <corelink.tries>1000</corelink.tries>
+        <corelink.suite/>
       </properties>
     </profile>
     <profile>
-      <!-- The release tests: ./verify with its option "all" -->
-      <id>all</id>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
       <properties>
-        <excluded.groups>slow</excluded.groups>
-        <corelink.test.limit>3 h</corelink.test.limit>
-        <skip.benchmark.sources>false</skip.benchmark.sources>
-        <corelink.seeds>1000</corelink.seeds>
-        <corelink.tries>1000</corelink.tries>
-        <corelink.seeds.from>0</corelink.seeds.from>
-        <corelink.cluster.nodes>64</corelink.cluster.nodes>
-        <corelink.bad.datagrams>100000</corelink.bad.datagrams>
+        <corelink.suite/>
       </properties>
     </profile>
     <profile>
-      <!-- The slow suites too: ./verify with its option "full" -->
+      <!-- For the option "coverage" of ./verify. See org.corelink.testing.Coverage. -->
+      <id>coverage</id>
+      <properties>
+        <coverage.directory>${maven.multiModuleProjectDirectory}/target/coverage</coverage.directory>
+        <argLine>"-javaagent:${coverage.directory}/org.jacoco.agent.jar=includes=org.corelink.*,output=none" "-Dcorelink.coverage=${coverage.directory}"</argLine>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <!-- Classes must not share a server. -->
+                <reuseForks>false</reuseForks>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>jacoco</id>
+                <configuration>
+                  <outputDirectory>${coverage.directory}</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                  <stripClassifier>true</stripClassifier>
+                  <artifactItems>
+                    <artifactItem>
+                      <groupId>org.jacoco</groupId>
+                      <artifactId>org.jacoco.agent</artifactId>
+                      <version>${jacoco.version}</version>
+                      <classifier>runtime</classifier>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.jacoco</groupId>
+                      <artifactId>org.jacoco.cli</artifactId>
+                      <version>${jacoco.version}</version>
+                      <classifier>nodeps</classifier>
+                    </artifactItem>
+                    <artifactItem>
+                      <groupId>org.jacoco</groupId>
+                      <artifactId>org.jacoco.core</artifactId>
+                      <version>${jacoco.version}</version>
+                    </artifactItem>
+                  </artifactItems>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Fuzzing, and the sizes of the endurance tests in a soak. -->
       <id>full</id>
       <properties>
-        <excluded.groups>none</excluded.groups>
         <corelink.test.limit>24 h</corelink.test.limit>
-        <skip.benchmark.sources>false</skip.benchmark.sources>
         <corelink.test.heap>6g</corelink.test.heap>
-        <corelink.seeds>100000</corelink.seeds>
-        <corelink.tries>1000</corelink.tries>
-        <corelink.seeds.from>0</corelink.seeds.from>
-        <corelink.cluster.nodes>64</corelink.cluster.nodes>
         <corelink.simulation.hours>24</corelink.simulation.hours>
         <corelink.simulation.nodes>1000</corelink.simulation.nodes>
         <corelink.disturbance.seconds>300</corelink.disturbance.seconds>

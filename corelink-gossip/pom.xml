@@ -52,7 +52,7 @@
             <id>default-test</id>
             <configuration>
               <!-- Fuzz tests instrument the whole JVM: the profile "full" gives each one of its own. -->
-              <excludedGroups>jazzer,${excluded.groups}</excludedGroups>
+              <excludedGroups>jazzer</excludedGroups>
               <properties>
                 <!-- For simulations that say so: each has its own time. -->
                 <configurationParameters>junit.jupiter.execution.parallel.enabled = true</configurationParameters>
@@ -119,7 +119,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- src/benchmark measures whole clusters. Other builds do not compile it. -->
+            <!-- src/benchmark measures whole clusters. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
@@ -130,7 +130,6 @@
                   <goal>add-test-source</goal>
                 </goals>
                 <configuration>
-                  <skipAddTestSource>${skip.benchmark.sources}</skipAddTestSource>
                   <sources>
                     <source>src/benchmark/java</source>
                   </sources>
@@ -177,6 +176,7 @@
                   <includes>
                     <include>org/corelink/testing/**</include>
                     <include>META-INF/services/**</include>
+                    <include>findings/seeds.txt</include>
                   </includes>
                 </configuration>
               </execution>
@@ -269,7 +269,6 @@
       <properties>
         <!-- Without it, "java" would be that of the path if Maven's own JDK matches. -->
         <toolchain.jdk.mode>Never</toolchain.jdk.mode>
-        <skip.benchmark.sources>false</skip.benchmark.sources>
         <cluster>16</cluster>
       </properties>
       <build>
@@ -362,11 +361,6 @@
           <version>1.2.3</version>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-launcher</artifactId>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
       <build>
         <plugins>
@@ -398,7 +392,7 @@
                     <argument>--targetTests=${mutation.tests}</argument>
                     <argument>--sourceDirs=${project.build.sourceDirectory}</argument>
                     <argument>--reportDir=${project.build.directory}/pit-reports</argument>
-                    <argument>--jvmArgs=-Dcorelink.seeds=10,-Dcorelink.seeds.from=0,-Dcorelink.fingerprints=ignore,-Djqwik.shrinking.default=OFF,-Djqwik.database=</argument>
+                    <argument>--jvmArgs=-Dcorelink.seeds.max=10,-Dcorelink.fingerprints=ignore,-Djqwik.shrinking.default=OFF,-Djqwik.database=</argument>
                     <argument>--excludedGroups=jazzer</argument>
                     <argument>--features=+auto_threads</argument>
                     <!-- Milliseconds; a mutant that is slow on a busy machine is not caught yet. -->

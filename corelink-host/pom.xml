@@ -12,9 +12,7 @@
   <description>The command line on the host, and the assembled application</description>
 
   <properties>
-    <corelink.docker.base/>
-    <corelink.debian.base/>
-    <corelink.release/>
+    <integration.forks>1</integration.forks>
     <jna.platform>linux-x86-64</jna.platform>
     <corelink.rehearsal.skip>false</corelink.rehearsal.skip>
     <image.directory>${project.build.directory}/corelink</image.directory>
@@ -286,13 +284,11 @@
               <goal>verify</goal>
             </goals>
             <configuration>
+              <forkCount>${integration.forks}</forkCount>
+              <runOrder>alphabetical</runOrder>
               <systemPropertyVariables>
                 <corelink.image>${image.directory}</corelink.image>
                 <corelink.kills>${corelink.kills}</corelink.kills>
-                <corelink.docker.base>${corelink.docker.base}</corelink.docker.base>
-                <corelink.debian.base>${corelink.debian.base}</corelink.debian.base>
-                <corelink.release>${corelink.release}</corelink.release>
-                <corelink.sources>${maven.multiModuleProjectDirectory}</corelink.sources>
                 <corelink.libraries>${settings.localRepository}</corelink.libraries>
               </systemPropertyVariables>
             </configuration>
@@ -319,7 +315,7 @@
         </property>
       </activation>
       <properties>
-        <!-- The class cache takes 25 s, and no test of the quick tier uses it. -->
+        <!-- The class cache takes 25 s, and no test of the quick suite uses it. -->
         <corelink.rehearsal.skip>true</corelink.rehearsal.skip>
       </properties>
       <dependencies>
@@ -328,6 +324,12 @@
           <artifactId>corelink-gossip</artifactId>
           <version>${revision}</version>
           <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.jacoco</groupId>
+          <artifactId>org.jacoco.core</artifactId>
+          <version>${jacoco.version}</version>
           <scope>test</scope>
         </dependency>
         <dependency>

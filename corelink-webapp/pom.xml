@@ -183,7 +183,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <skip>${skip.webapp.tests}</skip>
-          <!-- Each JVM has a console and a browser for all its classes. ./verify uses three for the system tests, which wait a lot. -->
+          <!-- Each JVM has a console and a browser for all its classes. Suites set their own number. -->
           <forkCount>${integration.forks}</forkCount>
           <!-- The same on all file systems, and TableIT before the tests whose crashed nodes it would have to wait for. -->
           <runOrder>reversealphabetical</runOrder>

@@ -210,7 +210,8 @@ remove_stale_classes() {
             classes=$module/target/${classes%:*}
             [[ ! -d $classes ]] || while IFS= read -r class; do
                 class=${class%.class}
-                [[ -e $source/$class.java ]] || rm -f "$classes/$class".class "$classes/$class"\$*.class
+                [[ -e $source/$class.java || -e $module/src/benchmark/java/$class.java ]] \
+                    || rm -f "$classes/$class".class "$classes/$class"\$*.class
             done < <(cd "$classes" && find . -name '*.class' -not -name '*$*')
         done
     done

@@ -3,8 +3,12 @@
 
 readonly ESLINT_PACKAGES=(eslint@9.39.5 @eslint/js@9.39.5 globals@17.15.1)
 
-check_format() {
+begin_lint() {
     build -q -N validate -Dcorelink.format=all || end "$FAILED" "The format check failed. Nothing else was run."
+    begin scripts check_scripts
+    begin javascript check_javascript
+    begin error-prone check_error_prone
+    begin site build -q -N site
 }
 
 check_scripts() {
@@ -31,5 +35,16 @@ check_javascript() {
 check_error_prone() {
     renice -n 10 -p "$BASHPID" >/dev/null
     # With -q, Maven would hide the warnings that fail the build.
-    build -Perrorprone test-compile -Dskip.benchmark.sources=false -Dexec.skip -Djandex.skip | sed '/^\[INFO\]/d'
+    build -Perrorprone test-compile -Dexec.skip -Djandex.skip | sed '/^\[INFO\]/d'
+}
+
+# Newer patch releases of libraries and plug-ins: they may correct a vulnerability.
+list_patches() {
+    local updates
+    if ! updates=$(build versions:display-property-updates -DallowMinorUpdates=false); then
+        say "the registry does not tell which libraries have newer patch releases"
+        return
+    fi
+    updates=$(sed -nE 's/^\[INFO\] +\$\{(.*)\.version\} \.+ (.* -> .*)/\1 \2/p' <<<"$updates")
+    say "libraries with newer patch releases: ${updates:-none}"
 }

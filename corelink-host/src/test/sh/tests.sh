@@ -1,34 +1,54 @@
 # shellcheck shell=bash
-# Runs the tests of the modules. To be sourced, after sandbox.sh and report.sh.
+# Runs test classes with Maven. To be sourced, after tools.sh and report.sh.
 #
-# Maven fails if tests cannot run. Which of them have failed is in the reports.
+# Maven only fails if tests can't run. The reports say which tests failed.
 
 readonly LOGS=$ROOT/target/logs
-readonly MODULES=(corelink-gossip corelink-webapp corelink-host)
 declare -A running=()
+# The classes and steps that have failed.
 failed=()
-# Options of Maven for all that runs.
+# Options for every run of Maven.
 settings=()
+# The suite that is running, and how many JVMs run the integration tests of each module.
+suite=
+forks=
 
 # Maven as the calling user, because the system tests need root. Its own libraries would cause warnings of this JDK.
 build() {
     JAVA_HOME=$JDK MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}" mvn -B --no-transfer-progress -f "$ROOT/pom.xml" "${settings[@]}" "$@"
 }
 
-# build_application: without the output, unless it fails.
-build_application() {
-    build -q package -Dmaven.test.skip >"$LOGS/build.log" 2>&1 && return
-    cat "$LOGS/build.log"
-    end "$FAILED" "The build has failed."
+# use_sandbox: sets TEST_JVM.
+use_sandbox() {
+    export CORELINK_JDK=$JDK
+    TEST_JVM=$ROOT/corelink-host/src/test/sh/sandbox/bin/java
+    unshare --mount --net --uts true || end "$PREREQUISITE_MISSING" "The tests need mount and network namespaces, which the kernel" \
+        "refuses here. In a container, start it with the option --privileged"
 }
 
-# begin NAME COMMAND...: runs it beside others; await_all prints its output.
+# is_current FILE: whether it was built from this commit's sources as they are now.
+is_current() {
+    local version=$ROOT/corelink-webapp/target/classes/org/corelink/server/version.properties
+    [[ -e $1 && -e $version && $(<"$version") == "$("$ROOT/corelink-host/src/main/sh/version")" ]] || return
+    [[ -z $(cd "$ROOT" && find "$version" ./*.md NOTICE LICENSE {.,corelink-*}/pom.xml corelink-*/src/main docker src -cnewer "$1") ]]
+}
+
+# build_application: also its class cache, and the test helpers that all modules share.
+build_application() {
+    local image=$ROOT/corelink-host/target/corelink
+    {
+        { is_current "$image/runtime/release" || build -q package -Dmaven.test.skip; } \
+            && { [[ -e $image/runtime/lib/corelink.aot ]] || "$image/lib/rehearse"; } \
+            && build -q -pl corelink-gossip process-test-classes -Dmaven.main.skip
+    } >"$LOGS/build.log" 2>&1 || end "$FAILED" "The build failed:"$'\n'"$(errors "$LOGS/build.log")"
+}
+
+# begin NAME COMMAND...: runs it in the background, with its output in LOGS.
 begin() {
-    local name=$1
-    shift
+    local name=${suite:+$suite-}$1
     # In a process group, so that end_running also ends Maven and its JVMs.
     set -m
-    "$@" >"$LOGS/$name.log" 2>&1 </dev/null &
+    "${@:2}" >"$LOGS/$name.log" 2>&1 </dev/null &
     set +m
     running[$name]=$!
 }
@@ -36,94 +56,60 @@ begin() {
 await_all() {
     local name
     for name in "${!running[@]}"; do
-        wait "${running[$name]}" || failed+=("$name")
-        cat "$LOGS/$name.log"
-        unset "running[$name]"
+        wait "${running[$name]}" || { failed+=("$name") && say "$name failed:" && errors "$LOGS/$name.log" >&2; }
     done
+    running=()
 }
 
 end_running() {
     local group
     for group in "${running[@]}"; do
-        kill -- "-$group" 2>/dev/null || true
+        { kill -- "-$group" && wait "$group"; } 2>/dev/null || true
     done
+    running=()
 }
 
-# test_module MODULE [CLASS...]: compiles and runs the tests of a module whose classes are built; fails if they cannot run. A JVM that
-# crashes leaves out classes, which run after it.
-test_module() {
-    local module=$1 left=("${@:2}") crashed=() since output status=0
-    since=$(mktemp)
-    output=$(mktemp)
-    until run_module "$module" "${left[@]}" | tee "$output"; do
-        mapfile -t crashed < <(crashed_classes "$output")
-        ((${#crashed[@]} > 0)) || { status=$FAILED && break; }
-        report_crashes "$module" "${crashed[@]}"
-        mapfile -t left < <(classes_without_report "$module" "$since" "${@:2}")
-        ((${#left[@]} > 0)) || break
-    done
-    rm "$since" "$output"
-    return "$status"
-}
-
-run_module() {
-    # The runs of the modules beside each other only read the built application.
-    local module=$1 options=(-Dmaven.main.skip -Dmaven.resources.skip -Dexec.skip -Djandex.skip
-        -Dmaven.test.failure.ignore -Dunit.forks=1 -Dtest.jvm="${TEST_JVM:-}") network=
-    shift
-    case $module in
-        corelink-webapp)
-            # The assembled application starts faster, because it has a class cache.
-            options+=(-am -Dskip.gossip.tests -Dintegration.forks=3 -Dcorelink.war.exploded="$ROOT/corelink-host/target/corelink/war")
-            # Chromium gives up its requests when another test adds a network interface.
-            network=own
-            ;;
-        corelink-host) options+=(-am -Dskip.gossip.tests -Dskip.webapp.tests) ;;
-        *) ;;
-    esac
-    (($# == 0)) || options+=("-Dtest=$(unit_tests "$@")" "-Dit.test=$(integration_tests "$@")"
-        -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false)
-    CORELINK_NETWORK=$network build -pl "$module" "${options[@]}" \
-        process-test-classes surefire:test@default-test failsafe:integration-test@default failsafe:verify@default
-}
-
-# unit_tests CLASS...: those that Surefire runs, for its option. Without a name it would run all.
-unit_tests() {
-    local class list=NONE
-    for class in "$@"; do
-        [[ ${class%%#*} != *Test ]] || list+=,$class
-    done
-    echo "$list"
-}
-
-# integration_tests CLASS...: the same for Failsafe.
-integration_tests() {
-    local class list=NONE
-    for class in "$@"; do
-        [[ ${class%%#*} == *Test ]] || list+=,$class
-    done
-    echo "$list"
-}
-
-# sources CLASS: prints the source files of test classes with this name, which may be a pattern.
+# sources [CLASS[#METHOD]...]: prints the source files of these test classes, or of all.
 sources() {
-    find "$ROOT"/corelink-*/src/test/java -name "$1.java"
+    local IFS='|' names=("${@%%#*}")
+    find "$ROOT"/corelink-*/src/[tb]*/java -regextype posix-extended -regex ".*/(${names[*]:-.*Test|.*IT})\.java"
 }
 
-# classes_in MODULE CLASS...: prints those of the classes that the module has.
-classes_in() {
-    local class
+# class_names <FILES: of source files or reports.
+class_names() {
+    sed -E 's/\.(java|xml)$//; s/.*[/.-]//' | sort -u
+}
+
+# test_module MODULE CLASS...: compiles and runs tests. The modules run in parallel, so they only read the built application.
+test_module() {
+    local class unit=NONE integration=NONE options=() image=${CORELINK_TESTED_IMAGE:-$ROOT/corelink-host/target/corelink}
     for class in "${@:2}"; do
-        [[ $(sources "${class%%#*}") != *"/$1/src/"* ]] || echo "$class"
+        if [[ ${class%%#*} == *Test ]]; then unit+=,$class; else integration+=,$class; fi
+    done
+    [[ $1 == gossip ]] || options+=(-am -Dskip.gossip.tests process-test-classes)
+    [[ $1 != host ]] || options+=(-Dskip.webapp.tests)
+    # The WAR of the assembled application starts faster, because it has a class cache.
+    build -pl "corelink-$1" -Dimage.directory="$image" -Dcorelink.war.exploded="$image/war" -Dtest.jvm="${TEST_JVM:-}" \
+        -Dmaven.main.skip -Dmaven.resources.skip -Dexec.skip -Djandex.skip -Dmaven.test.failure.ignore -Dunit.forks=1 \
+        ${forks:+"-Dintegration.forks=$forks"} -Dcorelink.suite="$suite" -Dtest="$unit" -Dit.test="$integration" \
+        -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
+        "${options[@]}" surefire:test@default-test failsafe:integration-test@default failsafe:verify@default
+}
+
+# begin_classes CLASS...
+begin_classes() {
+    local module files
+    files=$(sources "$@")
+    for module in gossip webapp host; do
+        [[ $files != *"/corelink-$module/src/"* ]] || begin "$module" test_module "$module" "$@"
     done
 }
 
-# run_classes CLASS...: with the modules beside each other.
-run_classes() {
-    local module classes
-    for module in "${MODULES[@]}"; do
-        mapfile -t classes < <(classes_in "$module" "$@")
-        ((${#classes[@]} == 0)) || begin "${module#corelink-}" test_module "$module" "${classes[@]}"
-    done
+# run_chosen CLASS...: whatever their suites are.
+run_chosen() {
+    prepare_classes "$@"
+    clear_reports
+    begin_classes "$@"
     await_all
+    report "$@"
 }

@@ -1,6 +1,8 @@
 # shellcheck shell=bash
 # Installs and unpacks what the tests and benchmarks need beside a JDK and Maven. To be sourced, after prerequisites.sh.
 
+readonly GUEST_PACKAGES="user-mode-linux systemd-sysv udev dbus dbus-user-session openssh-server sudo curl procps iproute2 python3-minimal gcc libc6-dev"
+
 # What the system tests need.
 need_test_tools() {
     local missing=() pair
@@ -58,20 +60,62 @@ need_reverse_proxies() {
         || unpack "$folder/apache2" apache2-bin libapr1 libaprutil1
 }
 
-# For VictoriaMetricsIT.
-need_victoria_metrics() {
-    local folder=corelink-webapp/target/victoria-metrics
-    [[ -x $ROOT/$folder/usr/bin/vmagent ]] || unpack "$folder" victoria-metrics
+# annotated ANNOTATION [CLASS...]: prints the names in this annotation of these test classes, or of all.
+annotated() {
+    sources "${@:2}" | xargs -r -d '\n' sed -n "/^@$1(/ { s/^@$1//; s/[^a-z0-9.-]/ /g; p }" | xargs -r -n 1 | sort -u
 }
 
-# For ImageIT and AnsibleIT.
-need_deployment_tools() {
-    need_command podman podman
-    need_command skopeo skopeo
-    need_command docker-compose docker-compose
-    need_command qemu-user-static qemu-aarch64-static
-    need_command ansible-core ansible-playbook
-    [[ -d /usr/lib/python3/dist-packages/apt ]] || install_packages "What Ansible needs for packages" python3-apt
+# prepare_classes CLASS...: builds the application, and fetches or builds whatever else they need.
+prepare_classes() {
+    local name programs
+    build_application
+    for name in $(annotated Prerequisites "$@"); do prepare "$name"; done
+    mapfile -t programs < <(annotated RealPrograms "$@")
+    ((${#programs[@]} == 0)) || "$ROOT/corelink-host/src/test/sh/fetch-programs" "$ROOT/target/programs" systemd "${programs[@]}"
+}
+
+# prepare NAME: one of @Prerequisites.
+prepare() {
+    local vmagent=corelink-webapp/target/victoria-metrics
+    case $1 in
+        ansible) need_packages ansible-core python3-apt ;;
+        debian) need_debian "$ROOT/target/debian-base.tar" stable libpam-modules ;;
+        docker) need_command docker.io docker && need_command docker.io dockerd && prepare debian ;;
+        guest) need_packages e2fsprogs openssh-client && need_debian "$ROOT/target/guest.tar" bookworm "$GUEST_PACKAGES" ;;
+        image-tools) need_packages podman skopeo docker-compose qemu-user-static ;;
+        release) is_current "$ROOT/target/release" || release "$ROOT" ;;
+        scanners) need_packages testssl.sh wapiti ;;
+        vmagent) [[ -x $ROOT/$vmagent/usr/bin/vmagent ]] || unpack "$vmagent" victoria-metrics ;;
+        *) need_earlier_release "$1" ;;
+    esac
+}
+
+need_packages() {
+    [[ $(dpkg-query --show --showformat='${db:Status-Status}\n' "$@" 2>&1 | sort -u) == installed ]] \
+        || install_packages "What the tests need" "$@"
+}
+
+# need_debian TAR RELEASE PACKAGES: the files of a minimal Debian with these packages.
+need_debian() {
+    [[ ! -e $1 || $(cat "$1.packages" 2>/dev/null) != "$2 $3" ]] || return 0
+    need_packages mmdebstrap debian-archive-keyring
+    say "making ${1##*/} from Debian $2"
+    rm -f "$1.packages"
+    unshare --mount mmdebstrap --variant=minbase --dpkgopt=force-unsafe-io --include="$3" "$2" "$1" ${CORELINK_DEBIAN_MIRROR:+"$CORELINK_DEBIAN_MIRROR"} \
+        >"$1.log" 2>&1 || end "$PREREQUISITE_MISSING" "mmdebstrap failed. See $1.log"
+    echo "$2 $3" >"$1.packages"
+}
+
+# need_earlier_release COMMIT: its sources and build, in target/releases/COMMIT.
+need_earlier_release() {
+    local tree=$ROOT/target/releases/$1
+    [[ ! -e $tree/built ]] || return 0
+    say "building release $1"
+    mkdir -p "$tree"
+    git --git-dir="$ROOT/.git" archive "$1" | tar -C "$tree" -x || end "$PREREQUISITE_MISSING" \
+        "Commit $1 is not in this repository. Use a full clone, or run: git fetch --unshallow"
+    maven "$tree" -q package -Dmaven.test.skip >"$tree.log" 2>&1 || end "$FAILED" "The build of $1 failed. See $tree.log"
+    touch "$tree/built"
 }
 
 # The accessibility checks for PagesIT.

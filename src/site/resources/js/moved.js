@@ -43,6 +43,7 @@
     'contributing.html#First_change': 'contributing.html#Make_a_change',
     'contributing.html#Rules': 'contributing.html#Code_rules',
     'contributing.html#Structure': 'architecture.html#Structure',
+    'testing.html#Test_tiers': 'testing.html#Suites',
     'contributing.html#Tests_of_the_gossip_protocol': 'testing.html#Gossip_tests',
     'contributing.html#The_path_of_a_reading': 'architecture.html#From_a_sample_to_a_page',
     'contributing.html#The_path_of_an_alert': 'architecture.html#From_an_alert_to_a_notification',

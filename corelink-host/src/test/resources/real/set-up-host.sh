@@ -1,4 +1,4 @@
-# Accounts, logind and sshd of a test host. PASSWORD is that of all accounts.
+# Accounts and sshd settings of a test host. PASSWORD is that of all accounts.
 ssh-keygen -A
 rm -rf /root/.ssh
 ssh-keygen -q -t ed25519 -N '' -f /etc/ssh/test-key
@@ -13,4 +13,3 @@ for user in anna ben admin; do
 done
 usermod --append --groups corelink-admin,sudo admin
 printf '%s\n' 'AuthorizedKeysFile /etc/ssh/test-key.pub' 'UsePAM yes' 'Subsystem sftp internal-sftp' >/etc/ssh/sshd_config
-systemctl start dbus.socket systemd-logind ssh

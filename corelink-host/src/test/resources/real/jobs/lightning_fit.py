@@ -1,4 +1,5 @@
 """Lightning starts the second rank itself."""
+import os
 import time
 
 import pytorch_lightning as pl
@@ -26,5 +27,6 @@ class Regression(pl.LightningModule):
         return torch.optim.SGD(self.parameters(), lr=0.001)
 
 
-trainer = pl.Trainer(accelerator="cpu", devices=2, strategy="ddp", max_epochs=1, barebones=True)
+devices = len(os.environ["TEST_GPUS"].split(","))
+trainer = pl.Trainer(accelerator="cpu", devices=devices, strategy="ddp" if devices > 1 else "auto", max_epochs=1, barebones=True)
 trainer.fit(Regression(), torch.utils.data.DataLoader(torch.ones(100_000)))

@@ -7,7 +7,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** A test that runs programs which a minimal Linux system lacks. {@code sudo ./verify --system} installs them and runs it. */
+/** A test that runs programs which a minimal Linux system lacks. {@code sudo ./verify CLASS} installs them and runs it. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited

@@ -8,7 +8,7 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** A test that creates accounts, mounts or networks. {@code sudo ./verify --system} runs it in the {@link Sandbox}. */
+/** A test that creates accounts, mounts or networks. {@code sudo ./verify CLASS} runs it in the {@link Sandbox}. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited

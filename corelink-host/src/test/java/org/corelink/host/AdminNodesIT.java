@@ -20,13 +20,11 @@ import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsBrowser;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An admin without a password encrypts three running nodes that have default names, default settings and a Docker bridge each. */
-@Tag("release")
 @NeedsRoot
 @NeedsBrowser
 @NeedsPrograms("curl")

@@ -2,7 +2,6 @@ package org.corelink.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,21 +12,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.corelink.host.real.BootedHost;
+import org.corelink.host.release.Artifacts;
 import org.corelink.host.release.DocumentedCommands;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The play of the manual, with the package of {@code ./verify --release} and hosts that run systemd. Needs root. */
-@Tag("slow")
 @Timeout(1_800)
 @NeedsRoot
+@Prerequisites({"ansible", "release"})
 class AnsibleIT {
-    private static final String RELEASE = System.getProperty("corelink.release", "");
+    private static final String RELEASE = Artifacts.RELEASE.toString();
 
     /** In place of ssh: the last two arguments are the name of the host, and the command. */
     private static final String SSH = """
@@ -49,7 +49,6 @@ class AnsibleIT {
 
     @Test
     void playSealsAllHostsChangesNothingTheSecondTimeAndAddsAHost() throws Exception {
-        assumeTrue(!RELEASE.isEmpty(), "no release is named");
         prepare();
         try (LanOfNodes lan = new LanOfNodes()) {
             for (String name : List.of("ws1", "ws2", "ws3")) {

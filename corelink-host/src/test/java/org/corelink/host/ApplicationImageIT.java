@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.corelink.host.release.Shell;
 import org.corelink.server.Version;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,7 +48,6 @@ class ApplicationImageIT {
         assertThat(serve(copy, "-XX:AOTMode=on")).isEqualTo("CoreLink " + Version.CURRENT + "\n0");
     }
 
-    @Tag("release")
     @Test
     void cacheOfOtherClassesIsNotUsedAndNotInTheWay() throws Exception {
         Path copy = copy();

@@ -15,12 +15,10 @@ import java.util.stream.Collectors;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real Chromium and the certificates, told to trust the CA by the very line that {@code --get-ca} prints. */
-@Tag("slow")
 @NeedsRoot
 class BrowserTrustIT {
     private static final String SIGN_IN = "type=\"password\"";

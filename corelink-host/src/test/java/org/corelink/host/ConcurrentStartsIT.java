@@ -16,12 +16,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many first starts of the tool at once, in a home that has nothing yet. */
-@Tag("slow")
 @NeedsRoot
 class ConcurrentStartsIT {
     private static final int STARTS = 20;

@@ -2,7 +2,6 @@ package org.corelink.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -14,29 +13,28 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import org.corelink.host.machine.ImageBuild;
 import org.corelink.host.release.DocumentedCommands;
+import org.corelink.host.release.SandboxDocker;
 import org.corelink.host.release.Shell;
 import org.corelink.server.Version;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * The packaged command line with a real Docker: a container from its build to its end, in order. Runs only if
- * {@code corelink.docker.base} names a base image: {@code ./verify --all} creates it from the host's packages and skips slow
- * tests, and {@code ./verify --full} uses debootstrap.
- */
-@Tag("release")
+/** The packaged command line with a real Docker: a container from its build to its end, in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @NeedsRoot
+@Prerequisites("docker")
+@ExtendWith(SandboxDocker.class)
 class DockerIT {
-    private static final String BASE = System.getProperty("corelink.docker.base", "");
+    private static final String BASE = SandboxDocker.BASE_IMAGE;
     private static final Path NODE =
             Path.of(System.getProperty("corelink.sources"), "corelink-gossip/target/gossip-node.jar");
 
@@ -56,7 +54,6 @@ class DockerIT {
 
     @BeforeAll
     static void choosePorts() throws Exception {
-        assumeTrue(!BASE.isEmpty(), "no base image is named");
         removeAll();
         port = FreePorts.pair();
         gossipPort = FreePorts.pair();
@@ -66,11 +63,9 @@ class DockerIT {
 
     @AfterAll
     static void removeAll() throws Exception {
-        if (!BASE.isEmpty()) {
-            run(List.of("docker", "rm", "--force", "corelink"));
-            run(List.of("docker", "volume", "rm", "--force", "corelink-data"));
-            run(List.of("userdel", ACCOUNT));
-        }
+        run(List.of("docker", "rm", "--force", "corelink"));
+        run(List.of("docker", "volume", "rm", "--force", "corelink-data"));
+        run(List.of("userdel", ACCOUNT));
     }
 
     @Test
@@ -239,7 +234,6 @@ class DockerIT {
     }
 
     @Test
-    @Tag("slow")
     @Order(11)
     void lockedAccountIsOut() throws Exception {
         assertThat(run(List.of("usermod", "--lock", ACCOUNT))).endsWith("\n0");
@@ -248,7 +242,6 @@ class DockerIT {
     }
 
     @Test
-    @Tag("slow")
     @Order(12)
     void renewedCertificateArrivesInTheRunningContainer() throws Exception {
         assertThat(corelink("--regen-cert")).endsWith("\n0");
@@ -256,14 +249,12 @@ class DockerIT {
     }
 
     @Test
-    @Tag("slow")
     @Order(12)
     void healthCheckFindsTheConsoleWell() throws Exception {
         await("[ $(docker inspect --format '{{.State.Health.Status}}' corelink) = healthy ]");
     }
 
     @Test
-    @Tag("slow")
     @Order(13)
     void killedConsoleStartsAgainByItself() throws Exception {
         assertThat(run(List.of("kill", "-9", webPid()))).endsWith("\n0");
@@ -272,7 +263,6 @@ class DockerIT {
     }
 
     @Test
-    @Tag("slow")
     @Order(14)
     void restartKeepsTheIdentityOfTheNode() throws Exception {
         String identity = publicKey(data());
@@ -281,7 +271,6 @@ class DockerIT {
     }
 
     @Test
-    @Tag("slow")
     @Order(15)
     void imageOfAnotherContentIsBuiltAnew() throws Exception {
         String tag = run(List.of("docker", "images", "--format", "{{.Tag}}", "corelink"))
@@ -295,7 +284,6 @@ class DockerIT {
     }
 
     @Test
-    @Tag("slow")
     @Order(16)
     void followingTheLogEndsWithZeroUponCtrlC() throws Exception {
         List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
@@ -308,7 +296,6 @@ class DockerIT {
     }
 
     @Test
-    @Tag("slow")
     @Order(17)
     void containerAndItsSessionsAreBackAfterTheEngineWasRestarted() throws Exception {
         assertThat(run(List.of("usermod", "--unlock", ACCOUNT))).endsWith("\n0");
@@ -356,7 +343,6 @@ class DockerIT {
 
     /** A console in the container, the agent beside it, and the CA on another node. */
     @Test
-    @Tag("slow")
     @Order(19)
     void agentBringsKeysAndCertificatesOfAnotherNodesCaIntoTheRunningContainer() throws Exception {
         List<Process> beside = new ArrayList<>();

@@ -17,14 +17,12 @@ import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lines of ours that quickstart and manual show, run by bash as they stand there, on a node of a LAN of its own. */
-@Tag("release")
 @NeedsRoot
 class DocumentedLinesIT {
     private static final Path PAGES = Path.of(System.getProperty("corelink.sources"), "src/site/markdown");

@@ -18,14 +18,12 @@ import org.corelink.testing.NeedsRoot;
 import org.corelink.testing.Sandbox;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first minutes on a node where nobody has a password. */
 @NeedsRoot
 @NeedsPrograms({"gcc", "curl", "script", "setpriv"})
-@Tag("release")
 class FirstSignInIT {
     private static final Pattern LINK = Pattern.compile("(https://\\S+/login)#([0-9a-f]{32})");
     private static final String USER = "corelink-keyonly";

@@ -15,12 +15,10 @@ import org.corelink.gossip.GroupKey;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.format.KeyringText;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Joined nodes receive new keys and certificates while their consoles run. */
-@Tag("slow")
 @NeedsRoot
 class KeyRotationIT {
     private static final Set<String> ALL = Set.of("alpha", "beta", "gamma");

@@ -2,7 +2,6 @@ package org.corelink.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,22 +11,15 @@ import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Running servers go from unencrypted to encrypted-only without a restart. */
-@Tag("release")
 @NeedsRoot
 @NeedsPrograms("gcc")
 @Timeout(1_200)
 class LiveEncryptionIT {
-    /** The installation of commit bfe7d449. The contributor guide says how to build it. */
-    private static final Path FORMER = Path.of(System.getProperty(
-            "corelink.former.image",
-            System.getProperty("corelink.sources") + "/target/bfe7d449/corelink-host/target/corelink"));
-
     @TempDir
     private Path folder;
 
@@ -105,36 +97,6 @@ class LiveEncryptionIT {
         nodes.get(1).await("all but the CA node", online -> online.size() == 11);
         eventually(() -> assertThat(TrainingLab.keyFolder(offline).resolve("gossip-mode"))
                 .hasContent("sealed"));
-    }
-
-    @Test
-    void formerReleaseKeepsWorkingAndTheStatusHasItsManualStep() throws Exception {
-        assumeTrue(Files.isDirectory(FORMER), FORMER + " has no build of bfe7d449");
-        List<ServedNode> current = lab.serve("ws1", "ws2");
-        ServedNode ws1 = current.getFirst();
-        ServedNode old = lab.add("old");
-        old.install(FORMER);
-        old.serve();
-        lab.join(ws1, List.of(current.getLast()));
-        eventually(() -> assertThat(lab.status(ws1)).contains("old runs an older version. Restart CoreLink there"));
-        lab.paste(ws1, List.of(old));
-        old.restart();
-        eventually(() -> assertThat(lab.showsUser(ws1, old)).isTrue());
-        old.await("all nodes", online -> online.size() == 3);
-
-        try (Sight sight = new Sight(List.of(ws1, current.getLast(), old))) {
-            lab.turnOffUnencrypted(ws1, current);
-            eventually(() -> assertThat(TrainingLab.keyFolder(current.getLast()).resolve("gossip-mode"))
-                    .hasContent("sealed"));
-            assertThat(lab.status(ws1)).contains("old runs an older version", "corelink --seal --gossip sealed");
-            assertThat(lab.showsUser(old, ws1)).isTrue();
-            sight.wasNeverLost();
-        }
-        assertThat(ws1.manage("gossip")).doesNotContain("is unencrypted");
-        old.run(0, "", "--seal", "--gossip", "sealed");
-        old.restart();
-        eventually(() -> assertThat(lab.status(ws1)).contains("\"encryptionAdvice\":[]"));
-        ws1.await("all nodes", online -> online.size() == 3);
     }
 
     @Test

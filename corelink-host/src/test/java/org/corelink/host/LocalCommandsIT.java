@@ -14,7 +14,6 @@ import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -148,7 +147,6 @@ class LocalCommandsIT {
     }
 
     @Test
-    @Tag("release")
     void ownServerIsPreferredAndAnotherUsersServerMustBeAskedFor() throws Exception {
         Path data = Files.createDirectory(folder.resolve("annas"));
         Shell.run("chown", ANNA, data.toString());

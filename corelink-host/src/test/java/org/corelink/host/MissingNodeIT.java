@@ -12,12 +12,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Consoles explain why a node is missing or unhealthy. */
-@Tag("release")
 @NeedsRoot
 class MissingNodeIT {
     private static final Set<String> BOTH = Set.of("alpha", "beta");

@@ -8,12 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The node with the CA gets a new address, and the joined nodes still receive new keys. */
-@Tag("release")
 @NeedsRoot
 class MovedCaIT {
     private static final Set<String> BOTH = Set.of("alpha", "beta");

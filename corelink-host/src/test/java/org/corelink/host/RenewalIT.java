@@ -26,12 +26,10 @@ import org.corelink.testing.Eventually;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A console that runs takes a new certificate for new connections, and keeps those that are open. */
-@Tag("release")
 @NeedsRoot
 class RenewalIT {
 

@@ -14,21 +14,24 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.host.release.SandboxDocker;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Five users share eight GPUs by {@code corelink --run} while the console restarts again and again. The driver shows no use of a GPU, so only
- * the line keeps them apart. One program leaves a container behind, as {@code docker run -d} does: with the engine of
- * {@code ./verify --all}, or a server that starts a process in a control group and a mount namespace of its own.
+ * the line keeps them apart. One program leaves a container behind, as {@code docker run -d} does.
  */
 @NeedsRoot
+@Prerequisites("docker")
+@ExtendWith(SandboxDocker.class)
 class RunTrialIT {
     private static final int GPUS = 8;
     private static final int USERS = 5;
-    private static final String IMAGE = System.getProperty("corelink.docker.base", "");
+    private static final String IMAGE = SandboxDocker.BASE_IMAGE;
 
     /** Writes the GPU, and the begin and the end of its use in hundredths of a second. */
     private static final String USE = "read -r a _ </proc/uptime; sleep %s; read -r b _ </proc/uptime;"
@@ -54,7 +57,6 @@ class RunTrialIT {
     }
 
     @Test
-    @Tag("release")
     void twoHundredProgramsShareGpusWhileTheConsoleRestarts() throws Exception {
         share(200, 5, Duration.ofSeconds(20), 8);
     }
@@ -70,9 +72,6 @@ class RunTrialIT {
         Files.setPosixFilePermissions(uses, PosixFilePermissions.fromString("rwxrwxrwx"));
         Path corelink = AssembledImage.copyForEverybody(folder).resolve("bin/corelink");
         try (GpuHost host = new GpuHost(folder, GPUS)) {
-            Process engine = new ProcessBuilder(host.in(List.of("bash", "-c", ENGINE, folder.toString())))
-                    .inheritIO()
-                    .start();
             List<Process> commands = new ArrayList<>();
             try {
                 for (int i = 0; i < programs; i++) {
@@ -103,8 +102,6 @@ class RunTrialIT {
             } finally {
                 // After a failure, they would wait for ever.
                 commands.forEach(Process::destroyForcibly);
-                engine.descendants().forEach(ProcessHandle::destroyForcibly);
-                engine.destroyForcibly().onExit().join();
             }
         }
         System.out.printf(
@@ -138,7 +135,7 @@ class RunTrialIT {
         String script =
                 USE.formatted(seconds + "." + (2 + number % 7), uses, number).replace("$0", "$CUDA_VISIBLE_DEVICES");
         if (isDetached) {
-            script += "; " + (IMAGE.isEmpty() ? SERVER : DOCKER).formatted(folder, uses, IMAGE);
+            script += "; " + DOCKER.formatted(uses, IMAGE);
         }
         String user = Integer.toString(isDetached ? 0 : 20_001 + number % USERS);
         List<String> command = new ArrayList<>(List.of("setpriv", "--reuid", user, "--regid", user, "--clear-groups"));
@@ -149,29 +146,9 @@ class RunTrialIT {
                 .start();
     }
 
-    private static final String CONTAINER = USE.formatted("8", "%2$s", "container");
+    private static final String CONTAINER = USE.formatted("8", "%1$s", "container");
 
-    private static final String DOCKER = "docker run --detach --rm --network host --volume %2$s:%2$s"
-            + " --volume /dev/null:/dev/nvidia$CUDA_VISIBLE_DEVICES %3$s bash -c '" + CONTAINER
+    private static final String DOCKER = "docker run --detach --rm --network host --volume %1$s:%1$s"
+            + " --volume /dev/null:/dev/nvidia$CUDA_VISIBLE_DEVICES %2$s bash -c '" + CONTAINER
             + "' $CUDA_VISIBLE_DEVICES";
-
-    /** Asks the engine for a container with the GPU, and returns when it runs. */
-    private static final String SERVER =
-            "echo $CUDA_VISIBLE_DEVICES >%1$s/engine; until [[ -e %1$s/started ]]; do sleep 0.1; done";
-
-    private static final String ENGINE = """
-        mkfifo "$0/engine"
-        container() {
-            local id group
-            id=$(od -An -N32 -tx1 /dev/urandom | tr -d ' \\n')
-            for group in /sys/fs/cgroup /sys/fs/cgroup/pids; do
-                [[ -e $group/cgroup.procs ]] && group+=/docker-$id.scope && mkdir "$group" && break
-            done
-            bash -c 'echo $$ >"$0/cgroup.procs"; exec "$@"' "$group" env -i PATH="$PATH" unshare --mount bash -c '
-                mount -t tmpfs none /dev && touch "/dev/nvidia$0" "$1/started"
-                %s' "$1" "$0"
-            rmdir "$group"
-        }
-        while read -r gpu <"$0/engine"; do container "$gpu" & done
-        """.formatted(CONTAINER.formatted("", "$1/uses"));
 }

@@ -11,12 +11,10 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes on one LAN, each with the commands that a person gives there. */
-@Tag("release")
 @NeedsRoot
 class SealedClusterIT {
     private static final Set<String> ALL = Set.of("alpha", "beta", "gamma");

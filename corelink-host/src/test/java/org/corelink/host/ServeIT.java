@@ -17,7 +17,6 @@ import org.corelink.host.release.Shell;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
 import org.corelink.tls.CaTrust;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,7 +59,6 @@ class ServeIT {
     }
 
     /** As after an installation, which makes the class cache in a folder that is moved or deleted. */
-    @Tag("release")
     @Test
     void applicationRunsWhereTheFolderOfItsClassCacheIsGone() throws Exception {
         Path moved = data.resolve("moved");
@@ -108,7 +106,6 @@ class ServeIT {
         }
     }
 
-    @Tag("release")
     @Test
     void ordinaryUserIsToldWhatToDoAboutPort443() throws Exception {
         Path image = AssembledImage.copyForEverybody(data);
@@ -121,7 +118,6 @@ class ServeIT {
     }
 
     /** The files of this copy are of another time. */
-    @Tag("release")
     @Test
     void cacheOfClassesThatDoesNotFitIsSaidInOneLineAndTheConsoleStarts() throws Exception {
         Process server = serve(AssembledImage.copyForEverybody(data), FreePorts.pair());

@@ -17,7 +17,6 @@ import org.corelink.host.release.Shell;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,7 +54,6 @@ class UnusualHostIT {
     }
 
     /** The test with a user has the same unusual host, and {@code ServeIT} starts consoles of root. */
-    @Tag("release")
     @Test
     void consoleOfRootShowsAGpu() throws Exception {
         try (AdministratorAccount _ = AdministratorAccount.create()) {

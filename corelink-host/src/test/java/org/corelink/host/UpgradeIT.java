@@ -13,7 +13,6 @@ import java.util.Set;
 import org.corelink.host.release.DocumentedCommands;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code ssh} enters the namespace of the node, and a script {@code apt-get} waits until the test has restarted the console, as the
  * package does. {@code DebianPackageIT} installs the package itself.
  */
-@Tag("release")
 @NeedsRoot
 class UpgradeIT {
     private static final Set<String> ALL = Set.of("alpha", "beta", "gamma");

@@ -13,13 +13,11 @@ import org.corelink.server.TestAccount;
 import org.corelink.server.TestingConsole;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsPrograms;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The dashboard and the rules in a real Prometheus, which reads the same cluster from two consoles, and as two sites. */
-@Tag("release")
 @NeedsPrograms("prometheus")
 class PrometheusIT {
     private static final Path RULES = Path.of("src/main/resources/org/corelink/api/prometheus-rules.yml");

@@ -1,6 +1,6 @@
 package org.corelink.api;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
 import java.nio.file.Files;
@@ -14,7 +14,7 @@ public final class PrometheusPrograms {
 
     private PrometheusPrograms() {}
 
-    /** The path of a program; skips the test if it is missing. */
+    /** The path of a program; fails the test if it is missing. */
     public static String find(String name) {
         Stream<Path> path =
                 Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(Path::of);
@@ -22,7 +22,7 @@ public final class PrometheusPrograms {
                 .map(folder -> folder.resolve(name))
                 .filter(Files::isExecutable)
                 .findFirst();
-        assumeTrue(program.isPresent(), name + " is missing; ./verify unpacks it");
+        assertThat(program).as("%s, which sudo ./verify CLASS unpacks", name).isPresent();
         return program.orElseThrow().toAbsolutePath().toString();
     }
 }

@@ -1,7 +1,6 @@
 package org.corelink.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,16 +16,16 @@ import org.corelink.server.TestAccount;
 import org.corelink.server.TestNetwork;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Two sites, each with an agent, and one VictoriaMetrics. Files and commands are read from the manual; only addresses differ. */
-@Tag("release")
 @NeedsRoot
+@Prerequisites("vmagent")
 class VictoriaMetricsIT {
     private static final Path PROGRAMS =
             Path.of("target/victoria-metrics/usr/bin").toAbsolutePath();
@@ -39,9 +38,7 @@ class VictoriaMetricsIT {
     private Path folder;
 
     @BeforeEach
-    void needPrograms() {
-        assumeTrue(Files.isExecutable(PROGRAMS.resolve("vmagent")), "vmagent is missing; ./verify --all brings it");
-    }
+    void needPrograms() {}
 
     @AfterEach
     void stop() throws InterruptedException {

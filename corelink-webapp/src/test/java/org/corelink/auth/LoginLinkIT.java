@@ -11,7 +11,6 @@ import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,7 +77,6 @@ class LoginLinkIT {
         browser.picture(SCREENSHOTS.resolve("link-invalid.png"));
     }
 
-    @Tag("release")
     @Test
     void linkSessionSurvivesARestartAndConfirmsWithAFreshLinkOfTheSameUserAndRole() throws Exception {
         openLink(TestLinks.sudo("operator"));

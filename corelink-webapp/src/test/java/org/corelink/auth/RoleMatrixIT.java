@@ -29,7 +29,6 @@ import org.corelink.server.TestingConsole;
 import org.corelink.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * is requested, taken from its servlets, pages, API and manager. A path without a line in the table fails, so that each
  * new path gets its roles.
  */
-@Tag("long")
 class RoleMatrixIT {
     private static final String PASSWORD = MadeUpAccounts.PASSWORD;
 

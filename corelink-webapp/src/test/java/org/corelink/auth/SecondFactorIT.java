@@ -21,12 +21,10 @@ import org.corelink.testing.NeedsBrowser;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A console whose PAM service asks for a code after the password. */
-@Tag("release")
 @NeedsRoot
 @NeedsBrowser
 class SecondFactorIT {

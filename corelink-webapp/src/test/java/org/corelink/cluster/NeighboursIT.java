@@ -28,7 +28,6 @@ import org.corelink.server.Version;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Consoles on separate nodes, with a network namespace each, on a common LAN: what they receive by real datagrams. The
  * observer runs all the time; each test starts neighbours with unique names.
  */
-@Tag("release")
 @NeedsRoot
 class NeighboursIT {
     private static final Path GOLDEN = Path.of("../corelink-gossip/src/test/resources/golden");
@@ -117,7 +115,6 @@ class NeighboursIT {
     }
 
     @Test
-    @Tag("slow")
     void killedConsoleStaysWhenGossipRemovesItAfterAMinute() throws Exception {
         try (Neighbour killed = pluggedIn("removed")) {
             startBusy(killed);

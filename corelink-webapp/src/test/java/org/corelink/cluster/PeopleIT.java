@@ -18,14 +18,12 @@ import org.corelink.server.Neighbour;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestNetwork;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Who uses GPUs, on consoles with a process of a real account. */
-@Tag("release")
 @NeedsRoot
 class PeopleIT {
     private static final JsonMapper JSON = new JsonMapper();

@@ -15,14 +15,12 @@ import org.corelink.server.TestAccount;
 import org.corelink.server.TestKeys;
 import org.corelink.server.TestNetwork;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Consoles of a sealed cluster on a LAN, with 16 GPUs each, and a console with a different key. */
-@Tag("release")
 @NeedsRoot
 class SealedNeighboursIT {
     private static final int GPUS = 16;

@@ -29,14 +29,12 @@ import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.logging.LogType;
 
 /** The data that browsers store by the name of a host: two consoles and a program without HTTPS on the same host. */
-@Tag("release")
 @NeedsBrowser
 class SharedNameIT {
     private static final String TITLE = "A notebook";

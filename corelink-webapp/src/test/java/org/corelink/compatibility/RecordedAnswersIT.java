@@ -16,7 +16,6 @@ import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -177,7 +176,6 @@ class RecordedAnswersIT {
     }
 
     @Test
-    @Tag("release")
     void fieldsOfOtherNodesAreKept() throws Exception {
         Set<String> fields = new TreeSet<>();
         try (RecordedCaller script = new RecordedCaller(address, SignIn.PASSWORD, account)) {

@@ -2,7 +2,6 @@ package org.corelink.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +29,7 @@ class FolderOwnerTest {
     @Test
     @NeedsRoot
     void folderThatDoesNotAnswerBlocksNoVirtualThread() throws Exception {
-        assumeThat(HungFolder.isPossible()).isTrue();
+        assertThat(HungFolder.isPossible()).as("FUSE is available").isTrue();
         Path mounted = Files.createDirectory(folder.resolve("mounted"));
         try (HungFolder hung = HungFolder.on(mounted)) {
             int carriers = Runtime.getRuntime().availableProcessors();

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.OptionalInt;
+import org.corelink.testing.OldKernel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,10 @@ class ProcessEndTest {
                 .mapToInt(Integer::parseInt)
                 .toArray();
         assumeTrue(Arrays.compare(linux, FIRST_LINUX) >= 0, "Linux 6.15");
+        assertThat(statusOf(command)).hasValue(status);
+    }
+
+    private static OptionalInt statusOf(String command) throws Exception {
         Process process = new ProcessBuilder("sh", "-c", "read line; " + command).start();
         try (ProcessEnd end = ProcessEnd.of(process.pid())) {
             assertThat(end.status()).isEmpty();
@@ -30,8 +35,13 @@ class ProcessEndTest {
                 input.write('\n');
             }
             process.waitFor();
-            assertThat(end.status()).isEqualTo(OptionalInt.of(status));
+            return end.status();
         }
+    }
+
+    @Test
+    void anOldKernelHasNone() {
+        assertThat(OldKernel.call(() -> statusOf("exit 3"))).isEmpty();
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -102,7 +101,6 @@ class TypedDurationTest {
     }
 
     @Test
-    @Tag("long")
     void longWordsTakeLinearTime() {
         LongWords.requireLinearTime(TypedDuration::parse, "%s", "2 h %s", "1,5%s");
         LongWords.requireLinearTime(

@@ -16,12 +16,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a person sees on the page of a node, in a real Chromium, while its GPUs and their driver fail. */
-@Tag("release")
 @NeedsBrowser
 class DriverFaultIT {
     /** Values of a GPU that does not work are not taken for live ones. */

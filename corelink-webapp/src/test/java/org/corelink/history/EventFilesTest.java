@@ -17,7 +17,6 @@ import org.corelink.gossip.NodeId;
 import org.corelink.history.EventLog.ClusterEvent;
 import org.corelink.history.EventLog.EventDetails;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -81,7 +80,6 @@ class EventFilesTest {
     }
 
     @Test
-    @Tag("long")
     void anyTruncationLosesOnlyTheLastLine() throws IOException {
         List<ClusterEvent> all = events(1, 12);
         files.append(all);

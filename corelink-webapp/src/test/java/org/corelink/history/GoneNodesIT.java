@@ -19,12 +19,10 @@ import org.corelink.server.LoopbackNeighbour;
 import org.corelink.server.MadeUpAccounts;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestingConsole;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that died and events, when the console is killed and starts again. */
-@Tag("release")
 class GoneNodesIT {
     private static final Pattern EVENT = Pattern.compile("\"id\":\\d+,\"time\":\"[^\"]+\",\"kind\":\"[^\"]+\"");
 

@@ -22,7 +22,6 @@ import org.corelink.server.LiveSocket;
 import org.corelink.server.SharedConsole;
 import org.corelink.server.SharedUser;
 import org.corelink.server.TestAccount;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What open pages are sent, over each transport, by the production server. On a busy host, a page may miss an update and catch up,
  * so these tests wait for updates without a gap.
  */
-@Tag("long")
 class PushIT extends SharedConsole {
     private final TestAccount account = SharedUser.account();
 

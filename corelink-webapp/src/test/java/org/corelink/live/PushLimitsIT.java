@@ -22,12 +22,10 @@ import org.corelink.server.attack.RawHttp;
 import org.corelink.server.attack.Target;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How long the push channel waits for a page, and keeps for it what it has not fetched. */
-@Tag("slow")
 class PushLimitsIT {
     private static final String PASSWORD = MadeUpAccounts.PASSWORD;
 

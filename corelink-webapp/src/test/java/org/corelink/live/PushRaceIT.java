@@ -35,7 +35,6 @@ import org.corelink.testing.Eventually;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Sessions that end while their push channel is asked for, opened, or written to, with messages all the time: no channel outlives
  * its session, and nothing of it stays.
  */
-@Tag("release")
 class PushRaceIT {
     private static final String PASSWORD = MadeUpAccounts.PASSWORD;
 
@@ -92,7 +90,6 @@ class PushRaceIT {
     }
 
     @Test
-    @Tag("slow")
     void noChannelOutlivesItsSessionInAThousandRounds() throws Exception {
         race(34);
     }

@@ -24,13 +24,11 @@ import org.corelink.node.machine.MachineReading;
 import org.corelink.node.system.OwnProcess;
 import org.corelink.node.system.ProcSystem;
 import org.corelink.testing.NeedsPrograms;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sampler in real time beside a driver that keeps its reader in the kernel: a child that survives SIGKILL. */
-@Tag("release")
 @Timeout(600)
 @NeedsPrograms("gcc")
 class StuckDriverIT {

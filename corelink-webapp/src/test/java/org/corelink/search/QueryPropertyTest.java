@@ -19,9 +19,7 @@ import org.corelink.gpu.Unit;
 import org.corelink.search.Criterion.Operator;
 import org.corelink.search.Criterion.Term;
 import org.corelink.search.Query.QueryResult;
-import org.corelink.testing.Seeded;
 
-@Seeded
 class QueryPropertyTest {
     private static final List<Row> ROWS = Row.of(Views.view(1, Views.node("gpu-07", 97, null), Views.node("b")));
 

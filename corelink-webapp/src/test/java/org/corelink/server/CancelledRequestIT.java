@@ -28,14 +28,12 @@ import org.apache.catalina.valves.ValveBase;
 import org.corelink.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A browser that leaves a page cancels its requests. The next page loads its files on the same connection of HTTP/2. */
-@Tag("long")
 class CancelledRequestIT {
     private static final String PASSWORD = MadeUpAccounts.PASSWORD;
     private static final String CONNECTION = "Connection-Id";

@@ -16,14 +16,12 @@ import java.util.List;
 import java.util.Objects;
 import org.corelink.server.attack.Target;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The wall clock of a running console is set, by a library that is loaded into its process and leaves the monotonic clock and this
  * node's alone. Needs gcc.
  */
-@Tag("slow")
 @NeedsRoot
 class ClockFaultsIT extends Endurance {
     private static final long HOUR = Duration.ofHours(1).toSeconds();

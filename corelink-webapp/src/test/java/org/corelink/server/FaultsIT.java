@@ -21,14 +21,12 @@ import org.corelink.live.ReceivedUpdate;
 import org.corelink.server.attack.RawHttp;
 import org.corelink.server.attack.Target;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Faults of the node and of clients that must be harmless to the running console. After each it answers by itself within 30 s,
  * has logged nothing unexpected, and holds no more files and threads than before.
  */
-@Tag("release")
 @NeedsRoot
 class FaultsIT extends Endurance {
     @Test
@@ -161,7 +159,6 @@ class FaultsIT extends Endurance {
     }
 
     @Test
-    @Tag("slow")
     void aThousandSlowClientsKeepNobodyWaiting() throws Exception {
         requireServiceBeside(1_000);
     }
@@ -191,7 +188,6 @@ class FaultsIT extends Endurance {
 
     /** Each takes only what fits into a small buffer; one beside them misses no message. */
     @Test
-    @Tag("slow")
     void aThousandPushChannelsThatAreNotReadHoldUpNobody() throws Exception {
         start();
         requireService();
@@ -255,7 +251,6 @@ class FaultsIT extends Endurance {
     }
 
     @Test
-    @Tag("slow")
     void consoleThatWasStoppedForFifteenSecondsGoesOn() throws Exception {
         start();
         requireService();
@@ -269,7 +264,6 @@ class FaultsIT extends Endurance {
     }
 
     @Test
-    @Tag("slow")
     void consoleThatHardlyGetsTheProcessorServesAndRecovers() throws Exception {
         start();
         requireService();

@@ -12,7 +12,6 @@ import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +56,6 @@ class HardeningIT extends SharedConsole {
         assertThat(attack.on(signedIn)).isEmpty();
     }
 
-    @Tag("release")
     @ParameterizedTest
     @EnumSource
     void attackIsSeenToFindWhatWasBrokenForIt(BrokenTwin twin) throws Exception {
@@ -82,7 +80,6 @@ class HardeningIT extends SharedConsole {
      * The attack on old versions sees that the switch works; the finding on suites means that it accepts no weak
      * suites.
      */
-    @Tag("release")
     @Test
     void tls12IsASwitchAndBringsNoWeakSuites() throws Exception {
         try (TestingConsole server = TestingConsole.builder(folder)

@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * On a busy machine, Atmosphere writes to the response of a poll after its end. If Tomcat used this object again, another request would
  * get those bytes, or an answer without headers.
  */
-@Tag("long")
 class LateWriteIT {
     private static final String PASSWORD = MadeUpAccounts.PASSWORD;
     private static final int POLLS = 20;

@@ -2,7 +2,6 @@ package org.corelink.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -103,8 +102,7 @@ final class ReverseProxy implements AutoCloseable {
             Path root = Stream.of(Path.of("target", program), Path.of("/"))
                     .filter(each -> Files.isExecutable(each.resolve("usr/sbin").resolve(program)))
                     .findFirst()
-                    .orElse(null);
-            assumeTrue(root != null, program + " is missing: apt-get install " + program);
+                    .orElseThrow(() -> new AssertionError(program + " is missing: apt-get install " + program));
             return root.toAbsolutePath();
         }
     }

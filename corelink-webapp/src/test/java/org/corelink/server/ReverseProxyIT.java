@@ -17,14 +17,12 @@ import org.corelink.testing.NeedsBrowser;
 import org.corelink.tls.SiteCertificate.PemFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A console below a path, behind a real proxy and without it. */
-@Tag("release")
 @NeedsBrowser
 class ReverseProxyIT {
     @TempDir

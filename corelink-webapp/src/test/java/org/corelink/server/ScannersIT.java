@@ -18,17 +18,17 @@ import org.apache.catalina.startup.Tomcat;
 import org.apache.catalina.valves.ValveBase;
 import org.corelink.server.attack.Target;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The findings of external scanners: testssl.sh on TLS, wapiti on the pages, with and without a session. */
-@Tag("slow")
 @NeedsRoot
+@Prerequisites("scanners")
 class ScannersIT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String PASSWORD = MadeUpAccounts.PASSWORD;
@@ -52,6 +52,9 @@ class ScannersIT {
             "?cols=util",
             "events.xhtml?text=a&kind=state",
             "events.xhtml?machine=a&from=2026-11-27T00:00&to=2026-11-28T00:00",
+            "jobs?q=a",
+            "models",
+            "usage.xhtml?period=2026-11",
             "about.xhtml",
             "api/v1/cluster",
             "api/v1/rows.csv?q=a&sort=util",

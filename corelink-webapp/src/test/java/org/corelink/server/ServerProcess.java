@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.corelink.testing.Coverage;
 import org.corelink.testing.Eventually;
 
 /** The production server as a process of its own, as a test starts and ends it. */
@@ -58,6 +59,7 @@ public final class ServerProcess implements AutoCloseable {
                     "-cp",
                     war.resolve("WEB-INF/lib") + "/*"));
         }
+        command.addAll(Coverage.jvmOptions());
         command.add(Main.class.getName());
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("CORELINK_WEBAPP", war.toString());

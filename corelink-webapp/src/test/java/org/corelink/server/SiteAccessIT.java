@@ -17,12 +17,10 @@ import org.corelink.testing.NeedsPrograms;
 import org.corelink.tls.SiteCertificate.PemFiles;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A console with the certificate of a site, and with tokens for scripts. */
-@Tag("release")
 @NeedsPrograms("openssl")
 class SiteAccessIT {
     private static final String READER = "a".repeat(32);

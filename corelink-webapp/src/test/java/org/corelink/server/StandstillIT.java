@@ -1,7 +1,6 @@
 package org.corelink.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.corelink.testing.Eventually.eventually;
 
 import java.net.URI;
@@ -27,7 +26,6 @@ import org.corelink.exec.HungFolder;
 import org.corelink.exec.TestTerminal;
 import org.corelink.gpu.FakeNode;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The console answers requests while a terminal, a file server or a client blocks. */
@@ -56,7 +54,6 @@ class StandstillIT extends Endurance {
     }
 
     @Test
-    @Tag("release")
     void hundredThousandInventedRequestsLeaveNothingBehind() throws Exception {
         requireServiceBeside(100_000);
     }
@@ -102,7 +99,6 @@ class StandstillIT extends Endurance {
 
     /** The console writes to terminals two minutes after its start. */
     @Test
-    @Tag("release")
     void stoppedTerminalKeepsNobodyWaiting() throws Exception {
         try (TestAccount other = TestAccount.create("corelink-still");
                 TestTerminal stopped = TestTerminal.open();
@@ -137,7 +133,7 @@ class StandstillIT extends Endurance {
 
     @Test
     void folderOfAContainerThatHangsKeepsNobodyWaiting() throws Exception {
-        assumeThat(HungFolder.isPossible()).isTrue();
+        assertThat(HungFolder.isPossible()).as("FUSE is available").isTrue();
         Path mounted = Files.createDirectory(folder.resolve("mounted"));
         ScriptedNvidiaSmi nvidiaSmi = ScriptedNvidiaSmi.in(folder);
         FakeNode node = FakeNode.dataCentre(1);
@@ -174,7 +170,7 @@ class StandstillIT extends Endurance {
 
     @Test
     void dataFolderThatHangsKeepsNobodyWaiting() throws Exception {
-        assumeThat(HungFolder.isPossible()).isTrue();
+        assertThat(HungFolder.isPossible()).as("FUSE is available").isTrue();
         Files.createDirectories(data());
         try (FileServer disk = FileServer.of(Files.createDirectory(folder.resolve("disk")), data())) {
             start();

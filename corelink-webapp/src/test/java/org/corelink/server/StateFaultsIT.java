@@ -8,14 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The console reports a file that is unreadable, of the wrong type, or writable for other users. It then denies access
  * and continues. These consoles are root without the right to pass by permissions.
  */
-@Tag("slow")
 @NeedsRoot
 class StateFaultsIT extends Endurance {
     private static final String[] HELD_BY_PERMISSIONS = {"setpriv", "--bounding-set=-dac_override,-dac_read_search"};

@@ -17,10 +17,8 @@ import org.corelink.gpu.GpuReading;
 import org.corelink.node.NodeState;
 import org.corelink.node.wire.NodeStateCodec;
 import org.corelink.node.wire.NodeStateCodecPropertyTest;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 
-@Seeded
 class SimulatedNodeTest {
     private static final String VERSION = "0.02.0";
 

@@ -14,7 +14,6 @@ import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,7 +89,6 @@ class BrowserIT extends SharedConsole {
     }
 
     /** On its own server, because the shared one reports the GPUs of earlier tests as missing. */
-    @Tag("release")
     @Test
     void gpusThatComeAndGoChangeTheRows(@TempDir Path folder) throws Exception {
         try (TestingConsole own = TestingConsole.builder(folder).start()) {
@@ -186,7 +184,6 @@ class BrowserIT extends SharedConsole {
         browser.await("the sign-in page", () -> browser.is("#password"));
     }
 
-    @Tag("release")
     @Test
     void picturesForTheSiteAreTaken() throws Exception {
         console().nvidiaSmi().set("count", "2");

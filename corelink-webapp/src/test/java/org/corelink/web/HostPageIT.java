@@ -14,7 +14,6 @@ import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,7 +76,6 @@ class HostPageIT {
     }
 
     /** A test host with a GPU lacks only the program that reads it. */
-    @Tag("release")
     @Test
     void hostWithoutGpuSaysWhatItIsGoodFor() throws Exception {
         try (TestingConsole console =
@@ -95,7 +93,6 @@ class HostPageIT {
         }
     }
 
-    @Tag("release")
     @Test
     void addressWithASearchShowsTheList() throws Exception {
         try (TestingConsole console = TestingConsole.builder(folder).start()) {

@@ -12,25 +12,26 @@ import java.net.NetworkInterface;
 import java.net.StandardSocketOptions;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.NodeId;
+import org.corelink.gpu.FakeNode;
 import org.corelink.server.MadeUpAccounts;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestBrowser;
+import org.corelink.server.TestKeys;
 import org.corelink.server.TestingConsole;
 import org.corelink.shared.PrintableText;
 import org.corelink.testing.NeedsBrowser;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Nodes on the LAN that say scripts in every field that holds text: pages show them literally, and run none. */
-@Tag("release")
 @NeedsBrowser
 class HostileTextIT {
     /** As many nodes at once as one page of the table shows. */
@@ -99,6 +100,61 @@ class HostileTextIT {
             for (int from = 0; from < texts.size(); from += TEXTS_PER_URL) {
                 jobPageShows(browser, String.join(" ", texts.subList(from, from + TEXTS_PER_URL)));
             }
+        }
+    }
+
+    /** Only encrypted nodes publish jobs, so these are real processes of the server's own node. A file name has no slash. */
+    @Test
+    void jobsTabShowsScriptNamesLiterally() throws Exception {
+        List<String> names = List.of(
+                "\"><svg onload=pwned=1>.py",
+                "'><img src onerror=pwned=1>.py",
+                "<script>pwned=1;<b>.py",
+                "\" onmouseover=\"pwned=1.py",
+                "#{facesContext}${7*7}.py",
+                "&lt;b&gt;&amp;%3C.py",
+                "`${pwned=1}`{0}''.py",
+                "]]><x><!--.py");
+        List<Process> jobs = new ArrayList<>();
+        try (TestAccount account = MadeUpAccounts.add("corelink-hostile");
+                TestingConsole console = TestingConsole.builder(folder)
+                        .set("CORELINK_GOSSIP_MODE", "sealed")
+                        .set("CORELINK_GOSSIP_KEYS", TestKeys.in(folder, 1).toString())
+                        .start();
+                TestBrowser browser = new TestBrowser(console.port())) {
+            browser.signIn("jobs", account);
+            FakeNode node = FakeNode.dataCentre(names.size());
+            for (String name : names) {
+                Files.writeString(folder.resolve(name), "read line");
+                jobs.add(new ProcessBuilder(
+                                "setsid",
+                                "bash",
+                                "-c",
+                                "exec -a python sh \"$0\"",
+                                folder.resolve(name).toString())
+                        .start());
+                node.set(jobs.size() - 1, "process.0", jobs.getLast().pid() + " C 2147483648");
+            }
+            console.nvidiaSmi().set("machine", node.toTables());
+            eventually(() ->
+                    assertThat(browser.texts(".job-link")).as("pushed rows").containsAll(names));
+            nothingHasRun(browser);
+            for (String name : names) {
+                check(browser, new Page("jobs", List.of(".job-link"), ".none"), names);
+                browser.leave(() -> browser.run(
+                        "[...document.querySelectorAll('.job-link')].find((link) => link.textContent ==="
+                                + " arguments[0]).click()",
+                        name));
+                assertThat(browser.texts(".run h1")).containsExactly(name);
+                nothingHasRun(browser);
+            }
+            String search = String.join(" ", names.subList(0, 4));
+            browser.open("jobs?q=" + URLEncoder.encode(search, StandardCharsets.UTF_8));
+            assertThat(browser.run("return document.querySelector('main input[name=q]').value"))
+                    .isEqualTo(search);
+            nothingHasRun(browser);
+        } finally {
+            jobs.forEach(Process::destroyForcibly);
         }
     }
 

@@ -10,13 +10,11 @@ import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** Pages keep their place under the pointer while something appears above it, and disappears again. */
-@Tag("release")
 @NeedsBrowser
 class LayoutShiftIT {
     /** All but the map, whose part with answers has nothing in sight. */

@@ -21,7 +21,6 @@ import org.corelink.server.SharedUser;
 import org.corelink.server.TestBrowser;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
@@ -157,7 +156,6 @@ class NodePageIT extends SharedConsole {
                 + " }))");
     }
 
-    @Tag("release")
     @Test
     void stripsShowTheLastHourAndItsMoments() throws Exception {
         openNode("sim-001");

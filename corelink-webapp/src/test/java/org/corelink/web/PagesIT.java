@@ -17,7 +17,6 @@ import org.corelink.testing.NeedsBrowser;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -148,7 +147,6 @@ class PagesIT extends SharedConsole {
     }
 
     /** Themes differ in colours alone, and narrow pages have the same elements, so both can wait for a release. */
-    @Tag("release")
     @ParameterizedTest
     @FieldSource("PAGES")
     void theSameHoldsInTheLightThemeAndOnAPhone(Page page) throws Exception {

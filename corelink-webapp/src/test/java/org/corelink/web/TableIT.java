@@ -18,7 +18,6 @@ import org.corelink.server.TestBrowser;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -387,7 +386,6 @@ class TableIT extends SharedConsole {
         });
     }
 
-    @Tag("release")
     @ParameterizedTest
     @ValueSource(strings = {"dark", "light"})
     void picturesAreTaken(String theme) throws Exception {

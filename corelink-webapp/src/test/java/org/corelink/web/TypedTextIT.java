@@ -8,13 +8,11 @@ import org.corelink.server.TestAccount;
 import org.corelink.server.TestBrowser;
 import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** What is typed into the pages is understood, or the page names the word. */
-@Tag("release")
 @NeedsBrowser
 class TypedTextIT {
     private static final String PASSWORD = MadeUpAccounts.PASSWORD;

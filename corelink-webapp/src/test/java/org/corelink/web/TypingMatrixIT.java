@@ -17,7 +17,6 @@ import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.openqa.selenium.Keys;
 
 /** Somebody types into each field of each page while each kind of answer arrives, on a fast line and on a slow one. */
-@Tag("release")
 @NeedsBrowser
 class TypingMatrixIT {
     /** Kinds of answers. */

@@ -12,10 +12,8 @@ import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
 import org.corelink.gossip.Publication;
 import org.corelink.gossip.format.OpenFormat;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 
-@Seeded
 class GpuPayloadTest {
     @Property(tries = 200)
     void openJsonMayAlwaysBePublished(@ForAll @IntRange(max = 16) int gpus, @ForAll int seed) {

@@ -24,10 +24,8 @@ import org.corelink.gossip.Payload;
 import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.format.Codec.Decoding;
 import org.corelink.gossip.format.Message.Probe;
-import org.corelink.testing.Seeded;
 
 /** An attacker without the group key can only lose or delay datagrams on their way. */
-@Seeded
 class AttackPropertyTest {
     private static final SealedNode SENDER = SealedNode.number(1);
     private static final SealedNode OTHER = SealedNode.number(3);

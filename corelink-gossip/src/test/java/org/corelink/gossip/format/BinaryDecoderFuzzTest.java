@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Plaintexts of the sealed format that a fuzzer makes out of the golden ones, led by the branches that they reach.
  *
- * <p>The build fuzzes with the profile {@code full} only. Without it, the golden plaintexts alone are tried.
+ * <p>Only {@code ./verify --soak} fuzzes. The quick suite tries the starting inputs and earlier findings.
  */
 class BinaryDecoderFuzzTest {
     private static final Origin ORIGIN = Origin.of(new NodeId("0123456789abcdef"), 7, 8);
@@ -20,6 +20,12 @@ class BinaryDecoderFuzzTest {
 
     static Stream<byte[]> plaintexts() {
         return GoldenDatagrams.plaintexts();
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.corelink.gossip.format.GoldenDatagrams#findings")
+    void earlierFindingPasses(byte[] input) {
+        anyPlaintextIsReadWithoutThrowingAndSpeltInOneWay(input);
     }
 
     @ParameterizedTest

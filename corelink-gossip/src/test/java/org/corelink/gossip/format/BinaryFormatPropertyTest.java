@@ -8,12 +8,9 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.format.Codec.Decoding;
-import org.corelink.testing.Seeded;
 
-@Seeded
 class BinaryFormatPropertyTest {
     private static final Origin ORIGIN = Origin.of(new NodeId("0123456789abcdef"), 7, 8);
     private static final long SEQUENCE = 42;
@@ -23,7 +20,6 @@ class BinaryFormatPropertyTest {
         assertThat(decode(BinaryEncoder.encode(message))).isEqualTo(new Decoding.Decoded(message));
     }
 
-    @Tag("long")
     @Property(tries = 20_000)
     void noMessageHasTwoSpellings(@ForAll("nearMessages") byte[] bytes) {
         if (decode(bytes) instanceof Decoding.Decoded(Message message)) {

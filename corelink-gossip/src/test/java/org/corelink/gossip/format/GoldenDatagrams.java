@@ -16,12 +16,17 @@ final class GoldenDatagrams {
     private GoldenDatagrams() {}
 
     static Stream<byte[]> all() {
-        return files().stream().map(GoldenDatagrams::bytes);
+        return files("/golden").stream().map(GoldenDatagrams::bytes);
+    }
+
+    /** Inputs that {@code ./verify --soak} has found. Every fuzz target replays all of them. */
+    static Stream<byte[]> findings() {
+        return files("/findings/datagrams").stream().map(GoldenDatagrams::bytes);
     }
 
     /** The deciphered content of the sealed datagrams. */
     static Stream<byte[]> plaintexts() {
-        return files().stream()
+        return files("/golden").stream()
                 .filter(file -> file.getParent().endsWith("sealed"))
                 .map(file -> property("plaintext", bytes(file)))
                 .map(HexFormat.of()::parseHex);
@@ -37,9 +42,9 @@ final class GoldenDatagrams {
         return properties.getProperty(name);
     }
 
-    private static List<Path> files() {
+    private static List<Path> files(String directory) {
         try (Stream<Path> files =
-                Files.walk(Path.of(GoldenDatagrams.class.getResource("/golden").toURI()))) {
+                Files.walk(Path.of(GoldenDatagrams.class.getResource(directory).toURI()))) {
             return files.filter(Files::isRegularFile).sorted().toList();
         } catch (IOException | URISyntaxException e) {
             throw new AssertionError("the golden datagrams are on the class path, in a folder", e);

@@ -18,10 +18,8 @@ import org.corelink.gossip.Hearing;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
 import org.corelink.gossip.format.OpenMessages.Circle;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 
-@Seeded
 class HearingTest {
     @Property
     void sameNodeListDecodesTheHeardNodes(@ForAll("circles") Circle circle) {

@@ -10,9 +10,7 @@ import net.jqwik.api.constraints.Size;
 import org.corelink.gossip.GroupKey;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.Payload;
-import org.corelink.testing.Seeded;
 
-@Seeded
 class KeyringTextPropertyTest {
     @Property
     void ringSurvivesTheText(

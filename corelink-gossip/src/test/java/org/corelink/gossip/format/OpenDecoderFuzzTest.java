@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Datagrams that a fuzzer makes out of the golden ones, led by the branches that they reach.
  *
- * <p>The build fuzzes with the profile {@code full} only. Without it, the golden datagrams alone are tried.
+ * <p>Only {@code ./verify --soak} fuzzes. The quick suite tries the starting inputs and earlier findings.
  */
 class OpenDecoderFuzzTest {
     private static final OpenEncoder ENCODER = new OpenEncoder("fuzz");
@@ -21,6 +21,12 @@ class OpenDecoderFuzzTest {
 
     static Stream<byte[]> datagrams() {
         return GoldenDatagrams.all();
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.corelink.gossip.format.GoldenDatagrams#findings")
+    void earlierFindingPasses(byte[] input) {
+        anyDatagramIsReadWithoutThrowingAndSurvivesTheWay(input);
     }
 
     @ParameterizedTest

@@ -11,16 +11,13 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import org.corelink.gossip.Payload;
 import org.corelink.gossip.format.Message.DigestRequest;
 import org.corelink.gossip.format.Message.DigestResponse;
 import org.corelink.gossip.format.Message.Heartbeat;
-import org.corelink.testing.Seeded;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 
-@Seeded
 class OpenFormatPropertyTest {
     private static final String NAME = "encoder";
     private static final OpenEncoder ENCODER = new OpenEncoder(NAME);
@@ -63,13 +60,11 @@ class OpenFormatPropertyTest {
         };
     }
 
-    @Tag("long")
     @Property(tries = 20_000)
     void randomBytesNeverThrow(@ForAll("datagrams") byte[] datagram) {
         assertThat(OpenDecoder.decode(datagram)).isNotNull();
     }
 
-    @Tag("long")
     @Property(tries = 20_000)
     void mutatedMessagesNeverThrow(@ForAll("messages") Message message, @ForAll("mutations") List<Mutation> mutations) {
         byte[] datagram = ENCODER.encode(message);

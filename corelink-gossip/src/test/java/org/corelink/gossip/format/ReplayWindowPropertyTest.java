@@ -10,9 +10,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
-import org.corelink.testing.Seeded;
 
-@Seeded
 class ReplayWindowPropertyTest {
     @Property
     void tellsTheSameAsAListOfAllThatCame(@ForAll @Size(max = 300) List<@IntRange(max = 400) Integer> sequences) {

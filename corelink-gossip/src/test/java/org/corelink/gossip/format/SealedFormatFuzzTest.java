@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Sealed datagrams that a fuzzer without the key makes out of recorded ones, led by the branches that they reach.
  *
- * <p>The build fuzzes with the profile {@code full} only. Without it, the recorded datagrams alone are tried.
+ * <p>Only {@code ./verify --soak} fuzzes. The quick suite tries the starting inputs and earlier findings.
  */
 class SealedFormatFuzzTest {
     private static final SealedNode SENDER = SealedNode.number(1);
@@ -36,6 +36,12 @@ class SealedFormatFuzzTest {
 
     static Stream<byte[]> datagrams() {
         return RECORDED.stream();
+    }
+
+    @ParameterizedTest
+    @MethodSource("org.corelink.gossip.format.GoldenDatagrams#findings")
+    void earlierFindingPasses(byte[] input) {
+        nothingButWhatTheSenderSealedIsAccepted(input);
     }
 
     @ParameterizedTest

@@ -15,15 +15,12 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
-import net.jqwik.api.Tag;
 import net.jqwik.api.lifecycle.AfterTry;
 import net.jqwik.api.lifecycle.BeforeTry;
 import org.corelink.gossip.Identity;
 import org.corelink.gossip.net.Damage;
-import org.corelink.testing.Seeded;
 import org.jspecify.annotations.Nullable;
 
-@Seeded
 class IdentityFilePropertyTest {
     /** Hundreds of damaged files are not worth a warning each. */
     private final Logger logger = Logger.getLogger(IdentityFile.class.getName());
@@ -66,7 +63,6 @@ class IdentityFilePropertyTest {
     }
 
     /** For any time of the clock, and for damage to either of the two files. */
-    @Tag("long")
     @Property(tries = 150)
     void everyRunIsBeyondAllThatTheOneBeforeMayHaveUsed(@ForAll("lives") List<Life> lives) throws IOException {
         @Nullable Identity last = null;

@@ -9,7 +9,6 @@ import org.corelink.gossip.Mode;
 import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes whose network interfaces go, come, change their address, or are several. */
-@Tag("release")
 @ParameterizedClass
 @EnumSource(names = {"OPEN", "SEALED"})
 @Timeout(900)

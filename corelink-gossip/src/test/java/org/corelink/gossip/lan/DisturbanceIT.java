@@ -10,7 +10,6 @@ import org.corelink.gossip.protocol.Timing;
 import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What eight running nodes must not be made to believe by a bad LAN or a slow machine. */
-@Tag("release")
 @ParameterizedClass
 @EnumSource(names = {"OPEN", "SEALED"})
 @Timeout(900)

@@ -11,14 +11,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.corelink.gossip.Mode;
 import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What twenty thousand bad datagrams a second must not do to a node and its members. */
-@Tag("release")
 @Timeout(600)
 @Isolated("it takes all processors")
 @NeedsRoot

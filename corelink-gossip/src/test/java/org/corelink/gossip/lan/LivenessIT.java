@@ -9,7 +9,6 @@ import org.corelink.gossip.Mode;
 import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -20,7 +19,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What eight nodes see when one of them starts, crashes, loses its power, is stopped, or is started again. */
-@Tag("release")
 @ParameterizedClass
 @EnumSource(names = {"OPEN", "SEALED"})
 @Timeout(900)

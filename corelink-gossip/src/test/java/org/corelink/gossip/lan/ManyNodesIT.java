@@ -35,7 +35,6 @@ import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -43,7 +42,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** As many nodes as a cluster may have, with real sockets on addresses of {@code lo} and the times of production. */
-@Tag("release")
 @ParameterizedClass
 @EnumSource(names = {"OPEN", "SEALED"})
 @Timeout(900)

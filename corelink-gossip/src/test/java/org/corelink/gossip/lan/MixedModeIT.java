@@ -24,7 +24,6 @@ import org.corelink.gossip.RejectReason;
 import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -142,7 +141,6 @@ class MixedModeIT {
     }
 
     @Test
-    @Tag("release")
     void keysAreRotatedWithoutLosingAnybodyUntilThePreviousKeyIsDropped() throws IOException {
         lan = Lan.of(5);
         List<EmbeddedNode> rotated = new ArrayList<>();
@@ -207,7 +205,6 @@ class MixedModeIT {
     }
 
     @Test
-    @Tag("release")
     void nodeThatCannotFetchTheNewEpochIsEvicted() throws IOException {
         lan = Lan.of(4);
         for (int i = 1; i <= 4; i++) {

@@ -14,7 +14,6 @@ import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.Timeout;
  * Hosts in two subnets with a router between them, none of which receives multicast. Each node has the addresses of two
  * nodes.
  */
-@Tag("release")
 @Timeout(900)
 @NeedsRoot
 class NoMulticastIT {

@@ -8,7 +8,6 @@ import org.corelink.gossip.Mode;
 import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.Parameter;
@@ -16,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A switch that forwards multicast only to those that have answered its router's queries, and whose router dies. */
-@Tag("release")
 @ParameterizedClass
 @EnumSource(names = {"OPEN", "SEALED"})
 @Timeout(900)

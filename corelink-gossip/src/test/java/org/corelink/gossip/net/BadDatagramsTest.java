@@ -18,7 +18,6 @@ import org.corelink.gossip.MembershipEvent;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.RejectReason;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -33,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ExtendWith(QuietLog.class)
 @Isolated("it measures the growth of the heap, which other tests share")
-@Tag("long")
 class BadDatagramsTest {
     private static final int DATAGRAMS = Integer.getInteger("corelink.bad.datagrams", 100_000);
     private static final int SECONDS = 120;

@@ -20,7 +20,6 @@ import org.corelink.gossip.format.Message.Beat;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Inventory;
 import org.corelink.gossip.format.Origin;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SourceSharesTest {
@@ -67,7 +66,6 @@ class SourceSharesTest {
 
     /** Twenty thousand a second, all from the address of the one member, in both of its formats. */
     @Test
-    @Tag("release")
     void sealedMemberIsHeardWhileStrangersForgeItsAddress() {
         Lan lan = new Lan();
         Lan.Node node = lan.start("node", Mode.MIXED, Optional.of(Lan.ring(1)));

@@ -21,11 +21,9 @@ import org.corelink.gossip.Payload;
 import org.corelink.gossip.Publication;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Inventory;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 
 /** The content and the times of a node's own heartbeats. */
-@Seeded
 class AnnouncementTest {
     private static final long MILLI = 1_000_000;
 

@@ -13,11 +13,9 @@ import org.corelink.gossip.NodeId;
 import org.corelink.gossip.format.Origin;
 import org.corelink.gossip.protocol.Recency.Stamp;
 import org.corelink.gossip.protocol.Recency.Superseded;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Seeded
 class RecencyTest {
     /** An incarnation of 0 stands for none. */
     @ParameterizedTest(name = "known {0}/{1}/{2}, received {3}/{4}/{5}: {6}")

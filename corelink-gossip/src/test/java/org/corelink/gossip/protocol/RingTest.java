@@ -13,11 +13,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.corelink.gossip.NodeId;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Seeded
 class RingTest {
     @ParameterizedTest(name = "{1} among {0}: then {2}, before {3}")
     @CsvSource({

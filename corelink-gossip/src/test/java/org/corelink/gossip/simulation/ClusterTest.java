@@ -10,7 +10,6 @@ import java.util.Set;
 import org.corelink.gossip.Condition;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.Mode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -19,7 +18,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Scenarios with a known course, and the times that targets set, in virtual time. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("long")
 class ClusterTest {
     /** Release tests take 64: the cost grows with the square. */
     private static final int SIZE = Integer.getInteger("corelink.cluster.nodes", 16);

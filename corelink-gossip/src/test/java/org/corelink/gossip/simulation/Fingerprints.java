@@ -20,7 +20,7 @@ final class Fingerprints {
     private static final String USE = System.getProperty("corelink.fingerprints", "compare");
 
     /** Whether this run records them. */
-    static final boolean RECORDING = "write".equals(USE);
+    private static final boolean RECORDING = "write".equals(USE);
 
     private static final Path FILE = Path.of("src/test/resources/simulation/fingerprints.txt");
     private static final String COMMAND = "mvn -pl corelink-gossip test -Dtest=RandomScenarioTest ";
@@ -56,7 +56,7 @@ final class Fingerprints {
 
     /** Compares a fingerprint with the recorded value, if it exists; returns what to do if they differ. */
     Optional<String> difference(long seed, String actual) {
-        if (RECORDING) {
+        if (RECORDING && seed < SEEDS) {
             bySeed.put(seed, actual);
         }
         String recorded = bySeed.getOrDefault(seed, actual);

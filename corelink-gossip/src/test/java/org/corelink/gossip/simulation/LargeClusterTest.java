@@ -5,13 +5,11 @@ import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.protocol.Timing;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A cluster of {@code -Dcorelink.simulation.nodes} nodes: what holds for few holds for many. */
-@Tag("release")
 @Execution(ExecutionMode.CONCURRENT)
 class LargeClusterTest {
     private static final int DEFAULT_NODES = 128;

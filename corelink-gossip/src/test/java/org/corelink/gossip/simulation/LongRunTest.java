@@ -6,11 +6,9 @@ import java.time.Duration;
 import java.util.List;
 import org.corelink.gossip.GossipCounters;
 import org.corelink.gossip.Mode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hours of a calm cluster, {@code -Dcorelink.simulation.hours} of them: little happens, and nothing grows. */
-@Tag("release")
 class LongRunTest {
     private static final int DEFAULT_HOURS = 6;
 

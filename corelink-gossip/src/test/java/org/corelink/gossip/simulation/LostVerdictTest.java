@@ -9,7 +9,6 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.Mode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * the loss yet: nodes that miss the verdict find the failure themselves. {@code -Dcorelink.unplugs=500} plays that many
  * seeds.
  */
-@Tag("long")
 class LostVerdictTest {
     private static final int NODES = 16;
     private static final int UNPLUGGED = 3;

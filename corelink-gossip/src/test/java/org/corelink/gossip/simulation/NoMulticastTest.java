@@ -4,14 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.Mode;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Clusters on networks that drop all multicast, where each node has the addresses of others. */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("long")
 class NoMulticastTest {
     private static final int SIZE = 32;
 

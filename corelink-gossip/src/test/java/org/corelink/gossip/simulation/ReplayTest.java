@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * sets and maps is another in each run of a JVM, and so are the hash codes of objects that define none: nothing of that
  * may reach the network.
  */
-@Tag("release")
 @Execution(ExecutionMode.CONCURRENT)
 class ReplayTest {
     /** Of each mix one. */

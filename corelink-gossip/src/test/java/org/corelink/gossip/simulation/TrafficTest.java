@@ -13,7 +13,6 @@ import org.corelink.gossip.MessageType;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.Payload;
 import org.corelink.gossip.format.Message.Note;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * <p>A sealed heartbeat of eight GPUs has 126 bytes: 42 of the frame, 26 of envelope and tag, 48 of readings, and 10 of the clock
  * and the hash of the inventory. Of the 760 bytes of an open payload, CoreLink 0.01.x needs 560.
  */
-@Tag("long")
 class TrafficTest {
     private static final int NODES = 16;
     private static final int SECONDS = 100;

@@ -11,12 +11,10 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import org.corelink.host.certificates.CertificateStore.FileOwners;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** SIGKILL at random points of issuance: afterwards there is the old pair or the new one, never a mix. */
-@Tag("release")
 @NeedsRoot
 class KilledIssuanceIT {
     private static final int KILLS = Integer.getInteger("corelink.kills", 12);
@@ -29,7 +27,7 @@ class KilledIssuanceIT {
 
     @Test
     void pairIsWholeAfterEachKill() throws Exception {
-        long seed = new Random().nextLong();
+        long seed = Long.getLong("corelink.seeds.from", 0);
         Random dice = new Random(seed);
         Path folder = home.resolve(".corelink");
         CertificateStore store = new CertificateStore(

@@ -26,7 +26,6 @@ import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.corelink.host.certificates.RequestRules.RejectedException;
 import org.corelink.tls.PairedKeys;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SigningRequestTest {
@@ -92,7 +91,6 @@ class SigningRequestTest {
     }
 
     @Test
-    @Tag("long")
     void damagedRequestIsNeverTakenAndNeverThrowsAnythingElse() {
         byte[] whole = SigningRequest.encode(BETA, keys);
         Random random = new Random(42);

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -84,7 +83,6 @@ class SavedSettingsTest {
     private Path home;
 
     @Test
-    @Tag("long")
     void everyOptionThatIsSavedIsReadAgain() throws Exception {
         Set<String> saved = new TreeSet<>();
         for (int seed = 0; seed < RUNS; seed++) {

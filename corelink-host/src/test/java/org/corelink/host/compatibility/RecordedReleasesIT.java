@@ -1,7 +1,11 @@
 package org.corelink.host.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.testing.ExpectedFailure.expectFailure;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,17 +20,18 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The present release opens the complete data folders of earlier releases: see {@code src/test/sh/record-machines}. */
-@Tag("release")
 @NeedsRoot
 class RecordedReleasesIT {
     private static final String HERE = "127.0.0.1";
     private static final String ALPHA = "10.78.0.11";
+    private static final String BETA = "10.78.0.12";
+    private static final String SAVED_CA = "ca-before-join.pem";
+    private static final String CHANGED_CA = "each join changes the CA certificate";
 
     /** Last lines of answers. */
     private static final String OK = "\n200\n0";
@@ -59,11 +64,75 @@ class RecordedReleasesIT {
             first.check("sealed", found);
             joined.check("sealed", found);
             checkAccess(alpha, beta, found);
+            if (beta.recorded("beta.token") instanceof String token) {
+                found.assertThat(beta.ask(HERE, "/api/v1/cluster", "--header", "Authorization: Bearer " + token))
+                        .as("token created by the Manager API")
+                        .endsWith(OK);
+            }
             found.assertThat(manage(alpha, "evict?node=nobody"))
                     .as("joined nodes that the CA knows")
                     .contains("Nodes that have joined: beta");
             found.assertAll();
         }
+    }
+
+    /** Releases whose recording has the CA certificate and fingerprint that a user saved on alpha before beta joined. */
+    static List<Path> releasesWithSavedCa() throws IOException {
+        return releases().stream()
+                .filter(release -> Files.exists(release.resolve(SAVED_CA)))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithSavedCa")
+    void caCertificateSavedBeforeAJoinTrustsBothNodes(Path release) throws Exception {
+        try (RecordedNode alpha = new RecordedNode(release, "alpha", folder, null);
+                RecordedNode beta = new RecordedNode(release, "beta", folder, alpha)) {
+            Files.copy(release.resolve(SAVED_CA), alpha.file("tmp/ca.pem"));
+            alpha.serve();
+            beta.serve();
+            String[] trust = {"--no-insecure", "--cacert", "/tmp/ca.pem"};
+            assertThat(alpha.ask(ALPHA, "/healthz", trust)).endsWith(OK);
+            assertThat(alpha.ask(BETA, "/healthz")).endsWith(OK);
+            String joined = alpha.ask(BETA, "/healthz", trust);
+            expectFailure(CHANGED_CA, () -> assertThat(joined).endsWith(OK));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesWithSavedCa")
+    void fingerprintSavedBeforeAJoinStillMatches(Path release) throws Exception {
+        try (RecordedNode alpha = new RecordedNode(release, "alpha", folder, null);
+                RecordedNode gamma = new RecordedNode(release, "gamma", folder, alpha)) {
+            Stored stored = Stored.in("home/anna/.corelink", "home/anna/.corelink/data/alpha", alpha);
+            String line = "%s https://" + ALPHA + ":8443 ca=%s token=" + stored.token() + "\n";
+            String sites = line.formatted("after", stored.certificates().getLast())
+                    + line.formatted("before", alpha.recorded("ca.before.join"));
+            assertThat(gamma.run(
+                            "install -o anna -m 600 /dev/stdin ~anna/.corelink/data/gamma/sites <<<'" + sites + "'"))
+                    .endsWith("\n0");
+            alpha.serve();
+            gamma.serveWithoutRoot();
+            gamma.await("reached alpha", () -> site(gamma, "after").has("nodeCount"));
+            gamma.await(
+                    "tried the saved fingerprint",
+                    () -> site(gamma, "before").has("nodeCount")
+                            || site(gamma, "before").has("reason"));
+            JsonNode before = site(gamma, "before");
+            expectFailure(
+                    CHANGED_CA,
+                    () -> assertThat(before.has("nodeCount")).as("%s", before).isTrue());
+        }
+    }
+
+    private static JsonNode site(RecordedNode node, String name) throws Exception {
+        return new ObjectMapper()
+                .readTree(read(node, "/api/v1/sites"))
+                .path("sites")
+                .valueStream()
+                .filter(site -> site.path("name").asText().equals(name))
+                .findFirst()
+                .orElse(MissingNode.getInstance());
     }
 
     private static void checkAccess(RecordedNode alpha, RecordedNode beta, SoftAssertions found) throws Exception {
@@ -204,7 +273,7 @@ class RecordedReleasesIT {
 
     private static void joinAndRenew(RecordedNode issuer, String itsProgram, RecordedNode node, String program)
             throws Exception {
-        issuer.start(itsProgram.equals("corelink") ? "renewals on port" : "answered on port", itsProgram + " --agent");
+        issuer.start(" on port", itsProgram + " --agent");
         assertThat(repeated(issuer, node, program + " --regen-cert")).contains("New certificate");
         String pasted = issuer.start("--join", itsProgram + " --invite");
         assertThat(repeated(issuer, node, pasted.strip().replace("corelink ", program + " ")))

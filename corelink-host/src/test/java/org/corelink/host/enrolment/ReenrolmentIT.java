@@ -35,12 +35,10 @@ import org.corelink.host.enrolment.TrustManagers.IssuerTrust;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A joined node, the node with the CA, and further nodes, over real sockets. */
-@Tag("release")
 @NeedsRoot
 class ReenrolmentIT {
     private static final Duration LONG = Duration.ofMinutes(2);

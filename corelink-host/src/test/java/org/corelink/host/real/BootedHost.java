@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A throwaway host that runs systemd and nothing else, started by the script {@code boot}. Needs root. */
-public final class BootedHost implements AutoCloseable {
+public final class BootedHost implements HostShell, AutoCloseable {
     static final Path SOURCES = Path.of(System.getProperty("corelink.sources"));
     static final Path SCRIPTS = SOURCES.resolve("corelink-host/src/test/sh");
 
@@ -41,7 +41,7 @@ public final class BootedHost implements AutoCloseable {
         return pid;
     }
 
-    /** The command line that runs a command in the host as root, with a clean environment. */
+    @Override
     public List<String> command(String... command) {
         List<String> all = new ArrayList<>(List.of(BOOT, "--run", directory.toString()));
         all.addAll(List.of(command));

@@ -9,12 +9,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.corelink.host.release.DocumentedCommands;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows "Set up a cluster" in the manual on three fresh hosts, as a user with sudo and a browser. */
-@Tag("release")
 @RealPrograms("smtp")
 class ClusterGuideIT {
     private static final String PAGE = "cluster.md";

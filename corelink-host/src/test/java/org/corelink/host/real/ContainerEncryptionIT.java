@@ -12,13 +12,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The service on gpu1 and both kinds of container on gpu2 join and go encrypted-only without a restart. */
-@Tag("release")
 @RealPrograms("docker")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ContainerEncryptionIT {

@@ -12,13 +12,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the commands and files in the manual's guides for users and admins, unchanged, on a fresh host with the service. */
-@Tag("release")
 @RealPrograms("smtp")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DailyGuidesIT {

@@ -8,7 +8,8 @@ import java.nio.file.Path;
 
 /** The Debian package of the built application, packed once for each JVM. */
 final class DebianPackage {
-    private static final Path DIRECTORY = BootedHost.SOURCES.resolve("corelink-host/target/test-package");
+    private static final Path DIRECTORY = BootedHost.SOURCES.resolve(
+            "corelink-host/target/test-package-" + ProcessHandle.current().pid());
     private static boolean built;
 
     private DebianPackage() {}
@@ -21,6 +22,8 @@ final class DebianPackage {
                     .start();
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             assertThat(process.onExit().join().exitValue()).as("%s", output).isZero();
+            DIRECTORY.toFile().deleteOnExit();
+            DIRECTORY.resolve("corelink.deb").toFile().deleteOnExit();
             built = true;
         }
         return DIRECTORY.resolve("corelink.deb");

@@ -2,32 +2,30 @@ package org.corelink.host.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.RealHost.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import org.corelink.host.release.Artifacts;
 import org.corelink.host.release.DocumentedCommands;
 import org.corelink.host.release.Shell;
 import org.corelink.server.Version;
-import org.junit.jupiter.api.Tag;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades the running service from the Debian package of bfe7d449, and downgrades it as the manual says. */
-@Tag("release")
 @RealPrograms("systemd")
+@Prerequisites("bfe7d449")
 class FormerPackageIT {
-    /** The sources and the build of that commit. testing.md says how to make them. */
-    private static final Path FORMER = BootedHost.SOURCES.resolve("target/bfe7d449");
+    private static final Path FORMER = Artifacts.sourcesOf("bfe7d449");
 
     private static final String IDENTITY = "cd /var/lib/corelink; sha256sum ca/ca.key nodes/ws1/gossip-keys";
 
     @Test
     void nodeKeepsItsIdentityAndDataInBothDirections(@TempDir Path directory) throws Exception {
         Path image = FORMER.resolve("corelink-host/target/corelink");
-        assumeTrue(Files.isDirectory(image), "bfe7d449 isn't built in " + FORMER);
         try (RealLan lan = new RealLan(directory)) {
             RealHost host = lan.boot("ws1");
             host.write("/root/former.deb", formerPackage(image, directory));

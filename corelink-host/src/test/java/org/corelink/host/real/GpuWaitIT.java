@@ -18,7 +18,6 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  * each. Needs two idle cores: other load on the machine is a real cause, too.
  */
 @RealPrograms("pytorch")
-@Tag("release")
 class GpuWaitIT {
     private static final int WINDOW_SECONDS = 15;
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

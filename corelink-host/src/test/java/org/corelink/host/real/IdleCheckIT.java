@@ -11,7 +11,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,7 +160,6 @@ class IdleCheckIT {
     }
 
     @Test
-    @Tag("release")
     @Order(Order.DEFAULT + 2)
     void slurmJobWithoutGpusIsUse() throws IOException {
         Slurm slurm = Slurm.start(host, false);
@@ -181,7 +179,6 @@ class IdleCheckIT {
     }
 
     @Test
-    @Tag("release")
     @Order(Order.DEFAULT + 3)
     void loadIsUseAndIsRemembered() throws IOException {
         host.run("umount /proc/stat; rm /run/systemd/system/corelink.service.d/stat.conf; systemctl daemon-reload");

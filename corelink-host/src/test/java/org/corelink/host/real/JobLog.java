@@ -33,13 +33,18 @@ final class JobLog implements AutoCloseable {
         var _ = poller.scheduleWithFixedDelay(this::poll, 0, 3, TimeUnit.SECONDS);
     }
 
+    /** The active and ended jobs that a host lists now. */
+    static List<JsonNode> jobsOf(RealHost host) throws IOException {
+        JsonNode response = host.api("runs");
+        List<JsonNode> all = new ArrayList<>();
+        response.get("runs").forEach(all::add);
+        response.get("ended").forEach(all::add);
+        return all;
+    }
+
     private void poll() {
         try {
-            JsonNode response = host.api("runs");
-            List<JsonNode> all = new ArrayList<>();
-            response.get("runs").forEach(all::add);
-            response.get("ended").forEach(all::add);
-            record(all);
+            record(jobsOf(host));
         } catch (IOException | AssertionError e) {
             // CoreLink is restarting. If it doesn't come back, the tests time out.
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.GpuFeeder.SCRIPTS;
 import static org.corelink.host.real.GpuFeeder.bin;
 import static org.corelink.host.real.RealHost.await;
+import static org.corelink.testing.ExpectedFailure.expectFailure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,14 +24,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real launchers, each with every ending. A job must be listed exactly once from its start, under the name of the user's script. */
 @RealPrograms({"pytorch", "ray", "jupyter"})
-@Tag("release")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class LaunchersIT {
     private static final int GPUS = 16;
@@ -39,6 +41,8 @@ class LaunchersIT {
     private static final String FAILED = "running, failed (exit code 1)";
     private static final String STOPPED = "running, stopped \\((exit code|signal) [0-9]+\\)";
 
+    private static final String STALLED = "running, stalled, (running, )?";
+    private static final String HANDLED_SIGNAL = "a job that handles the signal to stop is failed or finished";
     private static final AtomicInteger PORT = new AtomicInteger(29_500);
     private static final Map<Launcher, Instant> HUNG_SINCE = new EnumMap<>(Launcher.class);
 
@@ -196,7 +200,7 @@ class LaunchersIT {
     @Test
     @Order(2)
     void lightning() throws Exception {
-        // After a rank has failed, rank 0 either fails too or kills itself. On SIGTERM it exits cleanly or hangs.
+        // After a rank has failed, rank 0 either fails too or kills itself.
         String failed = "running, failed \\((exit code 1|signal 9)\\)";
         assertEndings(
                 Launcher.LIGHTNING,
@@ -207,8 +211,6 @@ class LaunchersIT {
                         failed,
                         "ctrl_c",
                         STOPPED,
-                        "kill",
-                        STOPPED + "|" + exactly(SUCCEEDED),
                         "out_of_memory",
                         failed + ", OOM killer"));
     }
@@ -216,17 +218,23 @@ class LaunchersIT {
     @Test
     @Order(3)
     void ray() throws Exception {
-        // Known limit: Ray's driver exits with code 1 on Ctrl-C, and does so or aborts on SIGTERM, which looks like a
-        // failure.
         assertEndings(
                 Launcher.RAY,
                 Map.of(
                         "success", exactly(SUCCEEDED),
                         "error", exactly(FAILED),
-                        "ctrl_c", exactly(FAILED),
-                        "kill", exactly("running, failed (signal 6)") + "|" + exactly(FAILED),
                         "out_of_memory", exactly(FAILED + ", OOM killer"),
                         "restart", exactly(SUCCEEDED)));
+    }
+
+    /** Ray's driver exits with code 1 on Ctrl-C, and does so or aborts on SIGTERM. Lightning on one GPU exits with 0 on SIGTERM. */
+    @ParameterizedTest
+    @CsvSource({"RAY, ctrl_c, '0,1'", "RAY, kill, '2,3'", "LIGHTNING, kill, 4"})
+    @Order(3)
+    void launcherThatHandlesTheSignalIsStopped(Launcher launcher, String ending, String gpus) throws IOException {
+        String life = report(launcher.job(ending), run(launcher, ending, gpus));
+        assertThat(life).as("listed once, without a gap").matches("running, [a-z]+ \\([^,]+");
+        expectFailure(HANDLED_SIGNAL, () -> assertThat(life).matches(STOPPED));
     }
 
     private static void jupyter(String action, String notebook, String argument) throws IOException {
@@ -316,10 +324,12 @@ class LaunchersIT {
                     .anyMatch(job -> job.get("program").asText().equals(name) && job.has("utilizationPercent")));
             kill(log.await(name, job -> !job.get("killCommands").isEmpty()));
         }
-        for (Launcher launcher : Launcher.values()) {
+        for (Launcher launcher : EnumSet.complementOf(EnumSet.of(Launcher.RAY))) {
             String name = launcher.job("hang");
-            String end = launcher == Launcher.RAY ? "failed" : "stopped";
-            assertThat(report(name, log.awaitEnd(name))).matches("running, stalled, (running, )?" + end + ".*");
+            assertThat(report(name, log.awaitEnd(name))).matches(STALLED + "stopped.*");
         }
+        String ray = log.awaitEnd(Launcher.RAY.job("hang"));
+        assertThat(ray).matches(STALLED + "[^,]+");
+        expectFailure(HANDLED_SIGNAL, () -> assertThat(ray).matches(STALLED + "stopped.*"));
     }
 }

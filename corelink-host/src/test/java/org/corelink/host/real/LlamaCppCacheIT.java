@@ -19,13 +19,11 @@ import org.assertj.core.api.SoftAssertions;
 import org.corelink.host.cli.fit.ModelFiles;
 import org.corelink.search.fit.KvCache;
 import org.corelink.search.fit.ModelSize;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares the estimates of {@code corelink fits} with what llama.cpp allocates, and reads the files that its tools write. */
 @RealPrograms("llama-cpp")
-@Tag("release")
 class LlamaCppCacheIT {
     private static final Path PROGRAMS = ProgramCache.DIRECTORY.resolve("llama-cpp/conda-forge/bin");
     private static final Pattern ALLOCATED =

@@ -10,12 +10,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real llama.cpp servers with a generated model. They compute on the CPU, and are listed on the stand-in GPUs. */
-@Tag("release")
 @RealPrograms({"llama-cpp"})
 class LlamaCppIT {
     private static final String SERVER = "llama-server --threads 1 --ctx-size 256 ";

@@ -8,13 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.corelink.host.machine.ImageBuild;
 import org.corelink.server.Version;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An account without Docker rights uses the service and both kinds of container, with no options and no password. */
 @RealPrograms("docker")
-@Tag("release")
 class LocalCommandsOnHostIT {
     private static final String IMAGE = ImageBuild.imageOf(Version.CURRENT);
     private static final String AS_CARL = "setpriv --reuid carl --regid carl --clear-groups corelink ";

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,7 +56,6 @@ class OllamaIT {
 
     @Test
     @Order(2)
-    @Tag("release")
     void serversOnSingleAddressesHaveThese() throws IOException {
         String name = "hf.co/example-lab/Tiny-Coder-480B-A35B-Instruct-1M-Long-Context-GGUF:UD-Q4_K_XL";
         host.run("ip link add docker0 type bridge; ip address add 172.17.0.1/16 dev docker0; ip link set docker0 up");
@@ -75,7 +73,6 @@ class OllamaIT {
 
     @Test
     @Order(3)
-    @Tag("release")
     void serverStaysListedAfterItHasUnloadedAllModels() throws IOException {
         ollama.command("stop chat:1b");
         ollama.command("stop coder:1b");

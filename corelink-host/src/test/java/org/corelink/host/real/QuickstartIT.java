@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.corelink.host.release.DocumentedCommands;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows "Set up one workstation" in the manual on a fresh host, as a user without sudo. The package stands in for the clone's build, which
  * {@code FreshHostBuildIT} covers.
  */
-@Tag("release")
 @RealPrograms("systemd")
 class QuickstartIT {
     private static final String USER = "anna";

@@ -22,7 +22,7 @@ import org.corelink.testing.Eventually;
 
 /**
  * A GPU server as users have it: systemd, logind, sshd, the accounts anna, ben and admin, and four stand-in GPUs. {@link RealLan}
- * boots it. Scripts run in Bash and stop at the first failed command.
+ * or {@link GuestHost} boots it. Scripts run in Bash and stop at the first failed command.
  */
 final class RealHost {
     /** The password of every account. */
@@ -32,7 +32,7 @@ final class RealHost {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(700);
 
-    private final BootedHost booted;
+    private final HostShell shell;
     private final Path directory;
     private final String address;
     private final StandInGpus gpus = new StandInGpus(this);
@@ -45,8 +45,8 @@ final class RealHost {
      */
     record Result(int exitCode, String output) {}
 
-    RealHost(BootedHost booted, Path directory, String address) {
-        this.booted = booted;
+    RealHost(HostShell shell, Path directory, String address) {
+        this.shell = shell;
         this.directory = directory;
         this.address = address;
     }
@@ -72,6 +72,11 @@ final class RealHost {
         write("/usr/sbin/policy-rc.d", "#!/bin/sh\nexit 101\n");
         run("chmod 755 /usr/sbin/policy-rc.d; rm -f /var/lib/man-db/auto-update");
         install("systemd");
+        addAccountsAndGpus();
+        run("systemctl start dbus.socket systemd-logind ssh");
+    }
+
+    void addAccountsAndGpus() throws IOException {
         run("PASSWORD=" + PASSWORD + "\n" + resource("set-up-host.sh"));
         gpus.installDriver();
     }
@@ -138,7 +143,7 @@ final class RealHost {
     List<String> command(String user, String script) {
         String asUser = "exec setpriv --reuid \"$0\" --regid \"$0\" --init-groups --reset-env "
                 + "env PATH=\"$PATH\" LANG=\"$LANG\" bash -ec \"cd; $1\"";
-        return booted.command("bash", "-c", asUser, user, script);
+        return shell.command("bash", "-c", asUser, user, script);
     }
 
     /** Replaces a file atomically, and creates its directory. Everyone can read the file. */
@@ -148,7 +153,7 @@ final class RealHost {
 
     void write(String path, byte[] content) throws IOException {
         String script = "mkdir -p \"${0%/*}\" && cat >\"$0.new\" && mv \"$0.new\" \"$0\"";
-        Process process = new ProcessBuilder(booted.command("sh", "-c", script, path))
+        Process process = new ProcessBuilder(shell.command("sh", "-c", script, path))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (OutputStream input = process.getOutputStream()) {

@@ -17,7 +17,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -136,7 +135,6 @@ class SlurmIT {
     }
 
     @Test
-    @Tag("release")
     void arraysShardsAndSuspendedJobs() throws IOException {
         configure(true, "");
         String array = slurm.sbatch("anna", "--array=1-2 --gres=gpu:1 --export=NONE" + SCRIPT);
@@ -147,7 +145,6 @@ class SlurmIT {
     }
 
     @Test
-    @Tag("release")
     void forgingJobsAndExternSteps() throws IOException {
         configure(true, "PrologFlags=Contain");
         host.runAs("anna", "salloc --no-shell --gres=gpu:2");
@@ -159,7 +156,6 @@ class SlurmIT {
     }
 
     @Test
-    @Tag("release")
     void jobsWithoutProcessesOrCgroups() throws IOException {
         configure(false, "ProctrackType=proctrack/linuxproc\nTaskPlugin=task/none");
         start("ben", "srun --gres=gpu:1" + SLEEP);
@@ -168,7 +164,6 @@ class SlurmIT {
     }
 
     @Test
-    @Tag("release")
     void aRaisedTimeLimitKeepsTheGpusReserved() throws IOException {
         configure(true, "");
         String job = slurm.sbatch("anna", "--gres=gpu:4 --time=1" + SCRIPT);
@@ -184,7 +179,6 @@ class SlurmIT {
     }
 
     @Test
-    @Tag("release")
     void withoutTheControllerOnlyBatchJobsAreIdentified() throws IOException {
         configure(true, "");
         String batch = slurm.sbatch("anna", "--gres=gpu:1" + SCRIPT);
@@ -203,7 +197,6 @@ class SlurmIT {
     }
 
     @Test
-    @Tag("release")
     void gpusOfJobsAreNotFreeOnANodeThatHidesItsUsers() throws IOException {
         configure(true, "");
         slurm.sbatch("anna", "--gres=gpu:3" + SCRIPT);
@@ -218,7 +211,6 @@ class SlurmIT {
     }
 
     @Test
-    @Tag("release")
     void aServerWithoutRootUsesWhatItMaySee() throws Exception {
         configure(true, "PrivateData=jobs");
         try (AutoCloseable _ = checks.serveWithoutRoot()) {

@@ -8,13 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** logind suspends a workstation while a second node watches. The sleep itself only freezes CoreLink, until the test ends it. */
 @RealPrograms("systemd")
-@Tag("release")
 class SuspendIT {
     private static final String SLEEP = """
         [Service]

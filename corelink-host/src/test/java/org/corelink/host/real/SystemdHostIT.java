@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -46,7 +45,7 @@ class SystemdHostIT {
         lan.close();
     }
 
-    /** Otherwise the tests of this tier would take the code paths for containers. */
+    /** Otherwise tests on these hosts would take the code paths for containers. */
     @Test
     void hostDoesNotLookLikeAContainer() throws IOException {
         assertThat(host.run("cat /proc/1/comm")).isEqualTo("systemd");
@@ -124,7 +123,6 @@ class SystemdHostIT {
 
     /** The mount appears after the service has started, and its file server is a FUSE process that stops responding. */
     @Test
-    @Tag("release")
     void hangingMountIsPublishedDuringALogin() throws IOException {
         host.run("mkdir /srv/export /srv/datasets");
         host.startService("file-server", "bindfs -f -o subtype=sshfs /srv/export /srv/datasets");

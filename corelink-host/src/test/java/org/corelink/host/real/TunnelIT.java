@@ -12,12 +12,10 @@ import org.corelink.host.release.DocumentedCommands;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows the recipes of tunnels.md on three hosts, which can't reach each other's LAN address. */
-@Tag("release")
 @RealPrograms("wireguard")
 class TunnelIT {
     private static final String PAGE = "tunnels.md";

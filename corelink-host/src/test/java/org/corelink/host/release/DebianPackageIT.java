@@ -1,7 +1,6 @@
 package org.corelink.host.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,22 +10,22 @@ import java.util.List;
 import java.util.Map;
 import org.corelink.server.Version;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The Debian package in a chroot, from its installation to its removal, told in order. As {@link ReleaseIT}. */
-@Tag("slow")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @NeedsRoot
+@Prerequisites({"debian", "release"})
 class DebianPackageIT {
-    private static final Path RELEASE = Path.of(System.getProperty("corelink.release", ""));
-    private static final Path BASE = Path.of(System.getProperty("corelink.debian.base", ""));
+    private static final Path RELEASE = Artifacts.RELEASE;
+    private static final Path BASE = Artifacts.DEBIAN_BASE;
 
     /** Everything that a package may leave; what dpkg and apt write down for themselves is in /var. */
     private static final String EVERYTHING =
@@ -46,7 +45,6 @@ class DebianPackageIT {
 
     @BeforeAll
     static void unpack() throws Exception {
-        assumeTrue(!System.getProperty("corelink.release", "").isEmpty(), "no release is named");
         assertThat(Shell.run("tar", "-xf", BASE.toString(), "-C", root.toString()))
                 .isEqualTo("\n0");
         assertThat(Shell.run(

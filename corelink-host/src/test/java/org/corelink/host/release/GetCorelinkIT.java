@@ -17,14 +17,12 @@ import java.util.stream.Stream;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code get-corelink.sh} against a web server of this node, with releases that are small. Needs root. */
-@Tag("release")
 @NeedsRoot
 class GetCorelinkIT {
     private static final Path SOURCES = Path.of(System.getProperty("corelink.sources"));

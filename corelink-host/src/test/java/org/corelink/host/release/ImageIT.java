@@ -2,7 +2,6 @@ package org.corelink.host.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,22 +10,23 @@ import java.util.Map;
 import org.corelink.host.machine.ImageBuild;
 import org.corelink.server.Version;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The images of {@code ./verify --release}, used by the lines of the manual on a host without GPUs. Needs root and Docker. */
-@Tag("slow")
 @Timeout(900)
 @NeedsRoot
+@Prerequisites({"docker", "image-tools", "release"})
+@ExtendWith(SandboxDocker.class)
 class ImageIT {
-    private static final String RELEASE = System.getProperty("corelink.release", "");
+    private static final String RELEASE = Artifacts.RELEASE.toString();
     private static final String IMAGE = ImageBuild.imageOf(Version.CURRENT);
     private static final String FILES = "corelink-" + Version.CURRENT;
     private static final String LOAD = "docker load --input " + FILES + "-image-x64.tar";
@@ -36,11 +36,6 @@ class ImageIT {
 
     @TempDir
     private Path home;
-
-    @BeforeAll
-    static void requireRelease() {
-        assumeTrue(!RELEASE.isEmpty(), "no release is named");
-    }
 
     @BeforeEach
     void prepareHost() throws Exception {
@@ -104,7 +99,7 @@ class ImageIT {
                 + " | jq '{Env: (.Env | sort), Entrypoint, Healthcheck}'";
         succeed(LOAD + "; tar -xzf " + FILES + "-linux-x64.tar.gz");
         String loaded = succeed(settings);
-        succeed(FILES + "/bin/corelink --build --base-image " + System.getProperty("corelink.docker.base"));
+        succeed(FILES + "/bin/corelink --build --base-image " + SandboxDocker.BASE_IMAGE);
         assertThat(succeed(settings)).contains("CORELINK_PAM_SOCKET").isEqualTo(loaded);
     }
 

@@ -12,7 +12,6 @@ import org.corelink.host.setup.FreshHost;
 import org.corelink.server.Version;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
  * After each installation, a person signs in at the console and sees a GPU, while the folder of the build is out of sight. Needs
  * root.
  */
-@Tag("release")
 @NeedsRoot
 class InstallationsIT {
     private static final Path SOURCES = Path.of(System.getProperty("corelink.sources"));

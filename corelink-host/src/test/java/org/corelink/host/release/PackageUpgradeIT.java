@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Upgrades and removals of the Debian package that fail at each step (Debian Policy 6.6). The packages have the real scripts, and a
  * small program in place of CoreLink. Needs root.
  */
-@Tag("release")
 @NeedsRoot
 class PackageUpgradeIT {
     private static final Path SOURCES = Path.of(System.getProperty("corelink.sources"));
@@ -64,6 +62,7 @@ class PackageUpgradeIT {
         former d66828d3
         former ee3a351a
         former bfe7d449
+        former e696ff59
         program "$work/2/deb/DEBIAN/preinst" 'exit 1'
         dpkg-deb -Zgzip --build "$work/2/deb" "$work/preinst.deb"
         sed -i 's/^Package: .*/Package: other\\nBreaks: corelink/' "$work/2/deb/DEBIAN/control"
@@ -104,6 +103,8 @@ class PackageUpgradeIT {
         "ee3a351a, 3, No space left on device",
         "bfe7d449, preinst, returned error exit status 1",
         "bfe7d449, 3, No space left on device",
+        "e696ff59, preinst, returned error exit status 1",
+        "e696ff59, 3, No space left on device",
         "1, preinst, returned error exit status 1",
         "1, 3, No space left on device"
     })

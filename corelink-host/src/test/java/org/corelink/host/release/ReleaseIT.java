@@ -1,7 +1,6 @@
 package org.corelink.host.release;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,20 +13,19 @@ import java.util.stream.Stream;
 import org.corelink.host.machine.ImageBuild;
 import org.corelink.server.Version;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * What {@code ./verify --release} has made, on a node without Java. {@code ./verify --full} makes it before, twice, and
- * names its folder by {@code corelink.release}. Needs root.
- */
-@Tag("slow")
+/** What {@code ./verify --release} has made, on a node without Java. */
 @NeedsRoot
+@Prerequisites({"docker", "release"})
+@ExtendWith(SandboxDocker.class)
 class ReleaseIT {
-    private static final Path RELEASE = Path.of(System.getProperty("corelink.release", ""));
-    private static final String BASE = System.getProperty("corelink.docker.base", "");
+    private static final Path RELEASE = Artifacts.RELEASE;
+    private static final String BASE = SandboxDocker.BASE_IMAGE;
     private static final Path ARCHIVE = RELEASE.resolve("corelink-" + Version.CURRENT + "-linux-x64.tar.gz");
     private static final long LARGEST = 120_000_000;
     private static final String PATH = "/usr/sbin:/usr/bin:/sbin:/bin";
@@ -42,7 +40,6 @@ class ReleaseIT {
 
     @BeforeAll
     static void unpack() throws Exception {
-        assumeTrue(!System.getProperty("corelink.release", "").isEmpty(), "no release is named");
         assertThat(Shell.run("tar", "-xzf", ARCHIVE.toString(), "-C", folder.toString()))
                 .isEqualTo("\n0");
         app = folder.resolve("corelink-" + Version.CURRENT);

@@ -9,13 +9,11 @@ import org.corelink.host.real.BootedHost;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The service in a booted systemd, set up by the lines of the manual. Needs root. */
-@Tag("release")
 @Timeout(600)
 @NeedsRoot
 class ServiceIT {

@@ -9,12 +9,10 @@ import java.util.regex.Pattern;
 import org.corelink.host.release.ServedConsole;
 import org.corelink.server.Version;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both commands of the README on a node without a JDK and Maven, with the real build. Needs root. */
-@Tag("release")
 @NeedsRoot
 class FreshHostBuildIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("corelink.libraries"));

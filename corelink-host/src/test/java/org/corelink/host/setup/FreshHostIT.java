@@ -6,12 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both commands of the README on a node without a JDK and Maven, up to the build, which is a stand-in. Needs root. */
-@Tag("release")
 @NeedsRoot
 class FreshHostIT {
     private static final Path STUBS = Path.of("/stubs");
@@ -33,7 +31,7 @@ class FreshHostIT {
             *surefire:test* | *' verify '*)
                 reports=/home/anna/corelink/corelink-gossip/target/surefire-reports
                 mkdir -p "$reports"
-                echo '<testsuite name="Stub" time="0.1" tests="1" skipped="0">' >"$reports/TEST-Stub.xml"
+                echo '<testsuite name="Stub" time="0.1" tests="1" skipped="0">' >"$reports/TEST-a.SignInIT.xml"
                 ;;
         esac
         """;
@@ -76,7 +74,8 @@ class FreshHostIT {
                     .endsWith("\n0");
             assertThat(node.inside(MAVEN_LOG)).content().startsWith(JDK + ": ").contains(" verify ");
 
-            assertThat(node.run("./verify --system"))
+            node.run("printf '[core]\\nSignInIT\\n' >corelink-host/src/test/suites.txt");
+            assertThat(node.run("./verify --suite core"))
                     .contains("chromium-driver", "1 passed, 0 failed")
                     .endsWith("\n0");
             assertThat(node.inside(MAVEN_LOG)).content().contains(" surefire:test", "-Perrorprone");

@@ -17,14 +17,12 @@ import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code temurin.sh} against a local server. Needs root. */
-@Tag("release")
 @NeedsRoot
 class TemurinIT {
     private static final String PATH = "/usr/sbin:/usr/bin:/sbin:/bin";

@@ -1,6 +1,7 @@
 package org.corelink.host.setup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.setup.VerifyScripts.write;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,34 +11,26 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How {@code ./verify} treats failed tests. Maven is a stand-in: its first run does what {@code run_1} does. */
+/** How {@code ./verify} selects, retries and resumes. Maven is a stand-in, whose first run is {@code run_1}. {@link PlantedFailuresIT} has the real one. */
 class VerifyScriptTest {
     private static final String STAND_INS = """
-        keep_busy() { :; }
-        # suite CLASS TESTS FAILURES SKIPPED: writes a report.
-        suite() {
+        # result CLASS FAILURES: writes a report of three tests.
+        result() {
             local folder=$ROOT/corelink-gossip/target/failsafe-reports failure=
-            (($3 == 0)) || failure=$'<failure><![CDATA[Error: expected 1\\nbut was 2\\n\\tat java.Lang\\n]]></failure>'
+            (($2 == 0)) || failure=$'<failure><![CDATA[Error: expected 1\\nbut was 2\\n\\tat java.Lang\\n]]></failure>'
             mkdir -p "$folder"
-            cat >"$folder/TEST-a.$1.xml" <<END
-        <testsuite name="a.$1" time="1" tests="$2" errors="0" skipped="$4" failures="$3">
-          <testcase name="one">
-            $failure
-          </testcase>
-        </testsuite>
-        END
+            printf '%s\\n' "<testsuite name=\\"a.$1\\" time=\\"1\\" tests=\\"3\\" errors=\\"0\\" skipped=\\"0\\" failures=\\"$2\\">" \\
+                '<testcase name="one">' "$failure" '</testcase></testsuite>' >"$folder/TEST-a.$1.xml"
         }
-        crash() {
-            printf '[ERROR] %s\\n' 'Crashed tests:' "a.$1" '    at ForkStarter'
-            return 1
-        }
+        pass() { result OneIT 0; result TwoIT 0; }
         mvn() {
-            [[ $* == *surefire:test* ]] || return 0
-            [[ $* =~ -Dtest=([^ ]+)\\ -Dit.test=([^ ]+) ]] || BASH_REMATCH=(- all all)
-            echo "${BASH_REMATCH[1]}+${BASH_REMATCH[2]}" >>"$ROOT/runs"
-            "run_$(wc -l <"$ROOT/runs")"
+            [[ $* =~ suite=([a-z]*)\\ -Dtest=([^ ]+)\\ -Dit.test=([^ ]+) ]] || BASH_REMATCH=(- quick)
+            echo "${BASH_REMATCH[*]:1}" >>"$ROOT/target/runs"
+            local run=run_$(wc -l <"$ROOT/target/runs")
+            if declare -F "$run" >/dev/null; then "$run"; else pass; fi
         }
         """;
 
@@ -46,127 +39,124 @@ class VerifyScriptTest {
 
     @BeforeEach
     void threeClasses() throws IOException {
-        Path sources = Files.createDirectories(root.resolve("corelink-gossip/src/test/java/a"));
-        Path classes = Files.createDirectories(root.resolve("corelink-gossip/target/test-classes/a"));
         for (String name : List.of("OneIT", "TwoIT", "ThreeTest")) {
-            Files.createFile(sources.resolve(name + ".java"));
-            Files.createFile(classes.resolve(name + ".class"));
+            writeClass(name, "");
         }
+        write(root.resolve("corelink-host/src/test/suites.txt"), "[quick]\n[web] 2\nOneIT\nTwoIT#slow\n[rest]\n");
+        write(root.resolve("corelink-host/src/test/retried.txt"), "# TwoIT\nOneIT a reason\n");
     }
 
     @Test
-    void classThatPassesTheSecondTimeIsUnstable() throws Exception {
-        assertThat(bash("""
-            run_1() { suite OneIT 3 1 0; suite TwoIT 5 0 1; }
-            run_2() { suite OneIT 3 0 0; }
-            verify
-            report "$started"
-            """))
-                .contains("OneIT has failed, and runs once more, alone", "failed: ; unstable: OneIT (1 of 2)\n")
-                .endsWith("7 passed, 0 failed, 1 skipped\n0");
-        assertThat(runs()).containsExactly("all+all", "NONE+NONE,OneIT");
-        assertThat(root.resolve("target/unstable.txt")).hasContent("""
-            unstable: OneIT (1 of 2)
-                one: Error: expected 1
-                but was 2
-            """);
+    void lastSuiteGetsEveryClassThatIsNotListedAsAWhole() throws Exception {
+        assertThat(bash("run_suites web rest")).contains("6 passed, 0 failed").endsWith("failed: []\n0");
+        assertThat(runs()).containsExactly("web NONE NONE,OneIT,TwoIT", "rest NONE,ThreeTest NONE,TwoIT");
     }
 
     @Test
-    void classThatFailsTwiceFailsTheRun() throws Exception {
-        assertThat(bash("""
-            run_1() { suite OneIT 3 1 0; suite TwoIT 5 1 0; }
-            run_2() { suite OneIT 3 1 0; }
-            verify
-            """)).endsWith("failed: OneIT (2 of 2) TwoIT; unstable:\n0");
-        assertThat(runs()).hasSize(2);
+    void allResumesWithWhatHasNotPassedOnThisCode() throws Exception {
+        assertThat(bash("run_2() { pass; result TwoIT 1; }; run_missing_suites"))
+                .endsWith("failed: [TwoIT]\n0");
+        assertThat(bash("run_missing_suites")).contains("already passed on this code: rest, 6 tests");
+        bash("run_missing_suites");
+        assertThat(runs()).map(run -> run.replaceFirst(" .*", "")).containsExactly("quick", "web", "rest", "web");
+        writeClass("OneIT", "changed");
+        bash("run_missing_suites");
+        assertThat(runs()).hasSize(7);
+    }
+
+    @Test
+    void onlyAListedClassIsRetried() throws Exception {
+        assertThat(bash("run_1() { result OneIT 1; result TwoIT 1; }; run_2() { result OneIT 0; }; run_suites web"))
+                .endsWith("failed: [TwoIT]\n0");
+        assertThat(runs()).hasSize(2).endsWith("web NONE NONE,OneIT");
+        assertThat(root.resolve("target/unstable.txt"))
+                .hasContent("OneIT:\n    one: Error: expected 1\n    but was 2\n");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"return 0", "suite OneIT 3 0 3", "crash OneIT", "return 1"})
-    void classThatDoesNotRunAgainHasNotPassed(String secondRun) throws Exception {
-        assertThat(bash("run_1() { suite OneIT 3 1 0; }; run_2() { " + secondRun + "; }; verify"))
-                .endsWith("failed: OneIT (2 of 2); unstable:\n0");
-    }
-
-    /** TwoIT has a tag that excludes it, so it never gets a report. */
-    @Test
-    void classesThatACrashedJvmLeftOutRunAfterIt() throws Exception {
-        assertThat(bash("""
-            run_1() { crash OneIT; }
-            run_2() { suite ThreeTest 1 0 0; }
-            run_3() { suite OneIT 3 0 0; }
-            verify
-            """)).endsWith("failed: ; unstable: OneIT (1 of 2)\n0");
-        assertThat(runs()).containsExactly("all+all", "NONE,ThreeTest+NONE,TwoIT", "NONE+NONE,OneIT");
+    @ValueSource(strings = {"result OneIT 1", "return 0", "return 1"})
+    void retryMustPass(String retry) throws Exception {
+        assertThat(bash("run_1() { pass; result OneIT 1; }; run_2() { " + retry + "; }; run_suites web"))
+                .endsWith("OneIT]\n0");
     }
 
     @Test
-    void errorOfTheCompilerIsNoMatterOfChance() throws Exception {
-        assertThat(bash("""
-            run_1() { suite OneIT 3 1 0; echo '[ERROR] COMPILATION ERROR : '; return 1; }
-            verify
-            reasons "$started" "${failed[@]}"
-            """)).endsWith("""
-                failed: gossip OneIT; unstable:\s
-                gossip:
-                    [ERROR] COMPILATION ERROR :\s
-                OneIT:
-                    one: Error: expected 1
-                    but was 2
-                0\
-                """);
+    void quickSuiteRetriesNothing() throws Exception {
+        assertThat(bash("run_1() { result OneIT 1; }; run_suites quick")).endsWith("failed: [OneIT]\n0");
         assertThat(runs()).hasSize(1);
     }
 
-    @Test
-    void testsThatMavenLeftOutRunAlone() throws Exception {
-        assertThat(bash("""
-            run_1() { suite OneIT 3 0 0; echo '[ERROR] Could not transfer artifact'; return 1; }
-            run_2() { suite TwoIT 1 0 0; suite ThreeTest 1 0 0; }
-            verify
-            """)).endsWith("failed: ; unstable: gossip (1 of 2)\n0");
-        assertThat(runs()).containsExactly("all+all", "NONE,ThreeTest+NONE,TwoIT");
-        assertThat(root.resolve("target/unstable.txt")).content().contains("Could not transfer artifact");
+    @ParameterizedTest
+    @CsvSource({
+        "return 0, NO TEST RAN",
+        "result OneIT 0, TwoIT did not run",
+        "pass; echo [ERROR] no disk; return 1, no disk"
+    })
+    void incompleteRunFailsAndRevokesAnEarlierPass(String maven, String message) throws Exception {
+        assertThat(bash("run_2() { " + maven + "; }; run_suites web web"))
+                .contains(message)
+                .doesNotContain("failed: []");
+        assertThat(root.resolve("target/passed-suites/web")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'@Prerequisites(\"0123abcd\")', git fetch --unshallow",
+        "'@RealPrograms(\"slurm\")', download systemd: it is not in"
+    })
+    void missingPrerequisiteFailsTheSuite(String annotation, String message) throws Exception {
+        writeClass("OneIT", annotation + "\n");
+        write(root.resolve("corelink-host/src/test/resources/real/programs.txt"), "");
+        assertThat(bash("cp -r \"$scripts/test/sh\" \"$ROOT/corelink-host/src/test\"; run_suites web"))
+                .contains(message)
+                .endsWith("\n3");
+        assertThat(root.resolve("target/runs")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "we", "web .*"})
+    void unknownSuiteIsRefusedWithAllNames(String names) throws Exception {
+        assertThat(bash("set -f; require_suites " + names)).endsWith("Choose from: quick web rest\n2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', [HostIT JobIT MixedIT]",
+        "--ci systemd slurm, [HostIT JobIT]",
+        "kubelet slurm, [JobIT MixedIT]",
+        "MixedIT#one systemd, [MixedIT#one HostIT]",
+        "JobIT, [JobIT]",
+        "kubelet, No test class needs only",
+        "slrum, one of these programs: kubelet slurm systemd"
+    })
+    void realSelectsClassesByTheirPrograms(String words, String output) throws Exception {
+        writeClass("HostIT", "@RealPrograms(\"systemd\")\n");
+        writeClass("JobIT", "@RealPrograms(\"slurm\")\n");
+        writeClass("MixedIT", "@RealPrograms({\"slurm\", \"kubelet\"})\n");
+        assertThat(bash("choose_real " + words + "; echo \"[${real_classes[*]}]\""))
+                .contains(output);
     }
 
     @Test
-    void mavenThatEndsTwiceFailsTheRun() throws Exception {
-        assertThat(bash("run_1() { return 1; }; run_2() { return 1; }; verify"))
-                .endsWith("failed: gossip; unstable:\n0");
+    void repeatCountsFailures() throws Exception {
+        assertThat(bash("run_1() { result TwoIT 1; }; run_3() { run_1; }; run_4() { run_1; }; repeat_classes 5 TwoIT"))
+                .contains("1 TwoIT on a busy machine", "2 TwoIT on a quiet machine")
+                .endsWith("failed: [TwoIT]\n0");
     }
 
     @Test
-    void noTestIsAFailure() throws Exception {
-        assertThat(bash("run_1() { :; }; verify; report \"$started\"")).endsWith("NO TEST RAN\n1");
+    void chosenTestsRunWithoutASuite() throws Exception {
+        bash("run_chosen 'OneIT#one' ThreeTest");
+        assertThat(runs()).containsExactly(" NONE,ThreeTest NONE,OneIT#one");
     }
 
-    @Test
-    void roundsAreCounted() throws Exception {
-        assertThat(bash("""
-            run_1() { suite OneIT 3 0 0; suite TwoIT 3 1 0; }
-            run_2() { suite OneIT 3 0 0; suite TwoIT 3 0 0; }
-            run_3() { run_1; }
-            run_4() { run_1; }
-            run_5() { run_2; }
-            repeat_classes 5
-            """)).contains("""
-                class                           quiet       busy
-                TwoIT                           2 of 4      1 of 1
-                """);
-        assertThat(root.resolve("target/unstable.txt")).content().contains("unstable: TwoIT (round 4, busy)\n");
+    private void writeClass(String name, String source) throws IOException {
+        write(root.resolve("corelink-gossip/src/test/java/a/" + name + ".java"), source);
     }
 
-    @Test
-    void chosenClassesRunAlone() throws Exception {
-        assertThat(bash("run_1() { suite OneIT 1 0 0; }; run_classes 'OneIT#one' ThreeTest"))
-                .isEqualTo("\n0");
-        assertThat(runs()).containsExactly("NONE,ThreeTest+NONE,OneIT#one");
-    }
-
-    /** The classes for Surefire and for Failsafe in each run of Maven. */
+    /** The suite, and the classes for Surefire and for Failsafe, of each run of Maven. */
     private List<String> runs() throws IOException {
-        return Files.readAllLines(root.resolve("runs"));
+        return Files.readAllLines(root.resolve("target/runs"));
     }
 
     private String bash(String script) throws Exception {

@@ -34,7 +34,6 @@ import org.corelink.server.TestAccount;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -178,7 +177,6 @@ class PamProcessIT {
         return ((PamAnswer.Granted) answer).fingerprint();
     }
 
-    @Tag("release")
     @Test
     void crashFailsThatSignInOnly() throws Exception {
         try (PamProcess pam = process();
@@ -196,7 +194,6 @@ class PamProcessIT {
         }
     }
 
-    @Tag("release")
     @Test
     void hangFailsThatSignInOnlyAndTheProcessIsReplaced() throws Exception {
         try (PamProcess pam = process();
@@ -211,7 +208,6 @@ class PamProcessIT {
         }
     }
 
-    @Tag("release")
     @Test
     void rightGroupsComeOfAThousandSignInsOfTwentyUsersAtOnce() throws Exception {
         List<TestAccount> accounts = new ArrayList<>();

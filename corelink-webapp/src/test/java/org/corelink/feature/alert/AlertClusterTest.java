@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.corelink.feature.alert.AlertCluster.Node;
 import org.corelink.feature.alert.AlertCluster.Sent;
 import org.corelink.node.alert.AlertCopy;
-import org.corelink.testing.Seeded;
-import org.junit.jupiter.api.Tag;
+import org.corelink.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** Exactly one console sends, nothing is sent twice, and everything that was sent is cleared. */
@@ -18,28 +19,24 @@ class AlertClusterTest {
     private static final Duration CALM = Duration.ofMinutes(18);
     private static final Duration LONG = Duration.ofMinutes(5);
 
-    private static int seeds() {
-        return Integer.getInteger("corelink.seeds", 100);
+    @Test
+    void disturbedClustersSendEachAlertOnceAndClearIt() {
+        checkSeeds(0, 5);
     }
 
-    /** {@code -Dcorelink.seed=123} runs only this seed, and {@code -Dcorelink.seeds.from=5000} starts at that seed. */
     @Test
-    @Seeded
-    void disturbedClustersSendEachAlertOnceAndClearIt() {
-        Long chosen = Long.getLong("corelink.seed");
-        long begin = chosen == null ? Long.getLong("corelink.seeds.from", 0) : chosen;
-        int count = chosen == null ? seeds() : 1;
-        int messages = 0;
-        for (long seed = begin; seed < begin + count; seed++) {
-            messages += run(seed);
-        }
-        System.out.println(count + " simulated clusters from seed " + begin + " sent " + messages + " lines");
-        assertThat(messages).isGreaterThan(count);
+    void theSameHoldsForAThousandSeeds() {
+        checkSeeds(5, 1_000);
+    }
+
+    private static void checkSeeds(long from, long to) {
+        Queue<Integer> messages = new ConcurrentLinkedQueue<>();
+        Seeds.check(AlertClusterTest.class, from, to, seed -> messages.add(run(seed)));
+        assertThat(messages.stream().mapToInt(Integer::intValue).sum()).isGreaterThan(messages.size());
     }
 
     /** The second channel failed while the sender changed or was restarted. */
     @Test
-    @Tag("long")
     void aChannelThatWorksAgainGetsTheEndsThatItMissed() {
         LongStream.of(148, 533, 1_000_234, 1_000_956, 20_808_475).forEach(AlertClusterTest::run);
     }
@@ -144,7 +141,6 @@ class AlertClusterTest {
     }
 
     @Test
-    @Tag("long")
     void manyNodesThatFailInAMinuteAreOneMessageAlsoForTheNextSender() {
         AlertCluster cluster = new AlertCluster(new SplittableRandom(1), 254, 3);
         cluster.run(Duration.ofMinutes(1));
@@ -174,7 +170,6 @@ class AlertClusterTest {
     }
 
     @Test
-    @Tag("long")
     void nodesThatAreRestartedOneAfterTheOtherCauseNoMessage() {
         AlertCluster cluster = new AlertCluster(new SplittableRandom(2), 254, 3);
         cluster.run(Duration.ofMinutes(1));

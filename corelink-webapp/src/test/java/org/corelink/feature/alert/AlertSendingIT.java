@@ -20,7 +20,6 @@ import org.corelink.server.TestAccount;
 import org.corelink.server.TestNetwork;
 import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -30,7 +29,6 @@ import tools.jackson.databind.json.JsonMapper;
  * Consoles of a sealed cluster in network namespaces, with the file of alerts. They wait as long as in use: two minutes until a
  * console sends. {@code AlertClusterTest} and {@code PartitionIT} have further cases, in simulated time.
  */
-@Tag("release")
 @NeedsRoot
 class AlertSendingIT {
     /** Far more than any message takes. */

@@ -20,13 +20,11 @@ import org.corelink.server.ConsoleClient;
 import org.corelink.server.MadeUpAccounts;
 import org.corelink.server.TestingConsole;
 import org.corelink.testing.Eventually;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.subethamail.smtp.server.SMTPServer;
 
 /** Administrators add a monthly report under Admin › Notifications, and send the last month to a real mail server. */
-@Tag("long")
 class MonthlyReportIT {
     private static final String PASSWORD = MadeUpAccounts.PASSWORD;
 

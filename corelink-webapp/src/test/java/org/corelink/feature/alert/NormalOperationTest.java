@@ -26,11 +26,9 @@ import org.corelink.node.NodeState;
 import org.corelink.node.system.SystemReading;
 import org.corelink.problem.Level;
 import org.corelink.problem.ProblemKind;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A month of a cluster in which all is well: jobs, errors of programs, lost datagrams, restarts, updates of CoreLink and of the driver. */
-@Tag("long")
 class NormalOperationTest {
     private static final Instant BEGIN = Instant.parse("2026-12-01T00:00:00Z");
     private static final int NODES = 24;

@@ -19,7 +19,6 @@ import org.corelink.history.EventLog.ClusterEvent;
 import org.corelink.history.EventLog.EventDetails;
 import org.corelink.problem.Problem;
 import org.corelink.problem.ProblemKind;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -102,7 +101,6 @@ class OneCauseTest {
 
     @ParameterizedTest
     @EnumSource
-    @Tag("long")
     void anErrorAndTheFailureOfItsGpuAreOneProblem(Cause cause) {
         show(ProblemExamples.FIRST, SHORT);
         show(cause.error, Duration.ofSeconds(20));

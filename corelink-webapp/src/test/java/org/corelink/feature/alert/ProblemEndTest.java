@@ -16,7 +16,6 @@ import org.corelink.gossip.MemberState;
 import org.corelink.history.EventLog.EventDetails;
 import org.corelink.problem.Problem;
 import org.corelink.problem.ProblemKind;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,14 +44,6 @@ class ProblemEndTest {
         CONSOLES,
         SENDER,
         CHANNEL
-    }
-
-    /** All of them with the full number of seeds. A quick run takes one, and another one for the next kind. */
-    private static List<Off> outages(ProblemKind kind) {
-        List<Off> all = List.of(Off.values());
-        return Integer.getInteger("corelink.seeds", 100) >= all.size()
-                ? all
-                : List.of(all.get(List.of(ProblemKind.values()).indexOf(kind) % all.size()));
     }
 
     private record Course(ProblemKind kind, AlertCluster cluster, Node victim) {
@@ -218,10 +209,9 @@ class ProblemEndTest {
 
     @ParameterizedTest
     @EnumSource
-    @Seeded
     void endsOnce(ProblemKind kind) {
         SoftAssertions all = new SoftAssertions();
-        for (Off off : outages(kind)) {
+        for (Off off : Off.values()) {
             Course before = new Course(kind);
             before.begin();
             before.pause(off);

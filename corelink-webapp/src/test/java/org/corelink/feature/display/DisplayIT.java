@@ -20,7 +20,6 @@ import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,7 +144,6 @@ class DisplayIT {
     }
 
     /** Browsers use these transports only behind some proxies. */
-    @Tag("release")
     @ParameterizedTest
     @ValueSource(strings = {"sse", "long-polling"})
     void revokedDisplayShowsItBy(String transport) throws Exception {

@@ -15,7 +15,6 @@ import org.corelink.testing.NeedsBrowser;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What a display on a wall shows can be read at 3 m: a screen of 55 inches, 1,218 mm wide, on which capital letters are seen
  * under at least 16 minutes of arc, the least of ISO 9241-303.
  */
-@Tag("release")
 @NeedsBrowser
 class WallDisplayIT {
     private static final Path PICTURES = Path.of("target/screenshots");

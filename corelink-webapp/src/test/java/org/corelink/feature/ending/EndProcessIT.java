@@ -30,7 +30,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -272,7 +271,6 @@ class EndProcessIT {
         }
     }
 
-    @Tag("release")
     @Test
     void processThatIgnoresSigtermCanBeKilledAfterTenSeconds() throws Exception {
         Process stubborn = anna.start("sh", "-c", "trap '' TERM; echo ready; while :; do sleep 1; done");

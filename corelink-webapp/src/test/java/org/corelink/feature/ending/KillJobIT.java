@@ -22,14 +22,12 @@ import org.corelink.shared.JsonObject;
 import org.corelink.testing.NeedsBrowser;
 import org.corelink.testing.NeedsRoot;
 import org.corelink.web.Axe;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A user kills a job from the Jobs tab, with a server that runs as root, and real accounts and processes. */
 @NeedsRoot
 @NeedsBrowser
-@Tag("release")
 class KillJobIT {
     /** It outlives its workers, as a launcher that restarts them would. The second worker ignores SIGTERM. */
     private static final String LAUNCHER = """

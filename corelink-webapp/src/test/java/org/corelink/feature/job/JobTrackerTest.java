@@ -32,7 +32,6 @@ import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.node.usage.FailedProcess;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -181,7 +180,6 @@ class JobTrackerTest {
 
     /** Work at changing load, pauses without load, and checkpoints of up to four minutes, in which all GPUs wait. */
     @Test
-    @Tag("long")
     void normalRunsAreNeverReported() {
         for (int seed = 0; seed < 1_000; seed++) {
             SplittableRandom random = new SplittableRandom(seed);

@@ -38,7 +38,6 @@ import org.corelink.node.usage.FailedProcess;
 import org.corelink.node.wire.NodeStateCodec.DecodedState;
 import org.corelink.node.wire.NodeStateCodec.StateDecoder;
 import org.corelink.node.wire.StateEncoder;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -82,7 +81,6 @@ class JobTruthTest {
     }
 
     @Test
-    @Tag("long")
     void noFalseAlarmAndNineOfTenStops() {
         StringBuilder table = new StringBuilder("run                    truth                          said\n");
         int stops = 0;

@@ -17,7 +17,6 @@ import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -114,7 +113,6 @@ class AdminPagesIT {
         awaitText("#by-label", "\"team\" is a node label.");
     }
 
-    @Tag("release")
     @Test
     void invalidPriceIsRefusedBeforeThePasswordIsAskedFor() throws Exception {
         // An open page would keep reconnecting during the restart.

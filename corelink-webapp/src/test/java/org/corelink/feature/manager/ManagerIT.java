@@ -35,7 +35,6 @@ import org.corelink.testing.NeedsRoot;
 import org.corelink.web.Axe;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
@@ -440,7 +439,6 @@ class ManagerIT {
         }
     }
 
-    @Tag("release")
     @Test
     void changeNeedsThePasswordOfTheLastFiveMinutes() throws Exception {
         try (TestBrowser browser = new TestBrowser(server.port())) {
@@ -472,7 +470,6 @@ class ManagerIT {
     }
 
     /** No mail server listens, so the test message fails. */
-    @Tag("release")
     @Test
     void passwordOfAMailServerWaitsInTheSessionForThatOfThePerson() throws Exception {
         Path file = folder.resolve("data/alerts");

@@ -28,7 +28,6 @@ import org.corelink.gpu.PcieLink;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.Reservations;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -457,7 +456,6 @@ class LeasesTest {
     }
 
     @Test
-    @Tag("long")
     void noGpuIsGivenTwiceAndEqualRequestsKeepTheirOrder() {
         Random random = new Random(42);
         Leases leases = open();

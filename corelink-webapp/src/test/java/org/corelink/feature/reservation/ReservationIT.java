@@ -24,12 +24,10 @@ import org.corelink.server.Neighbour;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestNetwork;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Reservations in a sealed cluster, by two users at two consoles, of the GPUs of a third node. */
-@Tag("release")
 @NeedsRoot
 class ReservationIT {
     private static final int ROUNDS = Integer.getInteger("reservation.rounds", 5);

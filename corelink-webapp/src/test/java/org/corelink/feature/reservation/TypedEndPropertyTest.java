@@ -20,10 +20,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import org.corelink.feature.reservation.ReservationEnd.After;
 import org.corelink.feature.reservation.ReservationEnd.At;
-import org.corelink.testing.Seeded;
 
 /** Whatever is read is shown in words, which are read as the same end. */
-@Seeded
 class TypedEndPropertyTest {
     /** How people of several countries write a time of the next days. */
     private static final List<DateTimeFormatter> HABITS = List.of(
@@ -72,7 +70,7 @@ class TypedEndPropertyTest {
                         zone));
     }
 
-    @Property(seed = "53")
+    @Property
     void wordsOfATimeAreReadAsThisTime(
             @ForAll("moments") Moment moment, @ForAll @IntRange(min = 1, max = 7 * 24 * 60 - 1) int minutes) {
         Instant time = moment.now().plus(Duration.ofMinutes(minutes)).truncatedTo(ChronoUnit.MINUTES);
@@ -81,7 +79,7 @@ class TypedEndPropertyTest {
         }
     }
 
-    @Property(seed = "53")
+    @Property
     void wordsOfADurationAreReadAsThisDuration(
             @ForAll("moments") Moment moment, @ForAll @IntRange(min = 1, max = 7 * 24 * 3_600) int seconds) {
         assertReadAgain(new After(Duration.ofSeconds(seconds)), moment);
@@ -93,7 +91,7 @@ class TypedEndPropertyTest {
     }
 
     /** Only the first of two equal times of a day is meant, if the clocks go back. */
-    @Property(seed = "53")
+    @Property
     void timesAreReadInTheFormsOfSeveralCountries(
             @ForAll("moments") Moment moment,
             @ForAll @IntRange(min = 1, max = 7 * 24 * 60 - 61) int minutes,
@@ -109,7 +107,7 @@ class TypedEndPropertyTest {
         }
     }
 
-    @Property(seed = "53")
+    @Property
     void decimalsHaveAPointOrAComma(
             @ForAll @IntRange(min = 1, max = 99) int tenths,
             @ForAll("units") String unit,

@@ -16,12 +16,10 @@ import org.corelink.server.TestBrowser;
 import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.corelink.web.Axe;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two consoles as two sites, and a third site that accepts connections and never answers. */
-@Tag("release")
 @NeedsBrowser
 class SitesIT {
     private static final String TOKEN = "0123456789abcdef0123456789abcdef";

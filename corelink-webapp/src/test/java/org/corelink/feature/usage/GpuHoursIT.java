@@ -17,12 +17,10 @@ import org.corelink.server.Neighbour;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestNetwork;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The GPU-hours of real processes of two accounts on three consoles, one of which crashes. */
-@Tag("release")
 @NeedsRoot
 class GpuHoursIT {
     @TempDir

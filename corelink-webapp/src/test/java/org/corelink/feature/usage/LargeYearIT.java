@@ -28,12 +28,10 @@ import org.corelink.server.ConsoleClient;
 import org.corelink.server.MadeUpAccounts;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestingConsole;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A year of 250 nodes on a server with its real JVM options, which exits if its 256 MB heap is full. */
-@Tag("long")
 class LargeYearIT {
     private static final int NODES = 250;
 
@@ -150,7 +148,6 @@ class LargeYearIT {
     }
 
     @Test
-    @Tag("release")
     void tenTimesTheUsersFitIntoTheHeap() throws Exception {
         long lines = writeYear(40, 10_000);
         YearMonth current = YearMonth.now(ZoneOffset.UTC);

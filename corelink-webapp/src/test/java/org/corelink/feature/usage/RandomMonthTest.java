@@ -14,7 +14,6 @@ import org.corelink.feature.usage.SimulatedJobs.Pause;
 import org.corelink.feature.usage.SimulatedMonth.Host;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,7 +22,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Random months: hosts that restart, are off for days or are new, wrong clocks, other prices and currencies, and the begin or end of
  * summer time.
  */
-@Tag("release")
 class RandomMonthTest {
     private static final long HOUR = SimulatedMonth.HOUR;
     private static final long DAY = SimulatedMonth.DAY;

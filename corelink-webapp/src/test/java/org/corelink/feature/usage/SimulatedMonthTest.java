@@ -19,7 +19,6 @@ import org.corelink.feature.usage.SimulatedMonth.Used;
 import org.corelink.feature.usage.UsageReport.UsageLine;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
  * GPU-hours, energy and cost of five users on four hosts in a month. Consoles restart each night, one host is off for a week, clocks are
  * wrong for a while, and the price of energy changes twice.
  */
-@Tag("long")
 class SimulatedMonthTest {
     private static final Path TABLE = Path.of("target/usage-of-a-month.md");
     private static final long MINUTE = SimulatedMonth.MINUTE;

@@ -28,7 +28,6 @@ import org.corelink.server.TestAccount;
 import org.corelink.server.TestNetwork;
 import org.corelink.testing.Eventually.Assertion;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
  * Reads the usage of a month on three consoles every second, while one restarts and one is off. No figure falls or disappears, except
  * on a console that says that it is still loading.
  */
-@Tag("release")
 @NeedsRoot
 class SteadyUsageIT {
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("corelink.watch.seconds", 60));

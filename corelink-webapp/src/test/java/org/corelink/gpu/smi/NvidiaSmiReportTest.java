@@ -24,14 +24,12 @@ import org.corelink.gpu.KnownCards;
 import org.corelink.gpu.ThrottleReason;
 import org.corelink.gpu.smi.NvidiaSmiClient.NvidiaSmiAnswer;
 import org.corelink.shared.PrintableText;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads tables shaped like those of real drivers. */
-@Seeded
 class NvidiaSmiReportTest {
     private static final List<String> COLUMNS = NvidiaSmiQuery.GPUS.columns();
 

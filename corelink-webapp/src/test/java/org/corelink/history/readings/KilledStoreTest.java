@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Views;
 import org.corelink.gossip.NodeId;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,7 +43,6 @@ class KilledStoreTest {
         }
     }
 
-    @Tag("release")
     @Test
     void killCostsAtMostAMinute() throws Exception {
         Random random = new Random(7);

@@ -16,13 +16,11 @@ import net.jqwik.api.constraints.Size;
 import org.corelink.node.clock.HostClock.AdjtimexCall;
 import org.corelink.node.clock.HostClock.ChronyClient;
 import org.corelink.node.clock.HostClock.NtpdClient;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Built answers of chronyd, ntpd and the kernel, and the results. */
-@Seeded
 class LocalServiceTest {
     @ParameterizedTest
     @CsvSource({

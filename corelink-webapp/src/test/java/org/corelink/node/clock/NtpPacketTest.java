@@ -11,13 +11,11 @@ import java.util.Arrays;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Seeded
 class NtpPacketTest {
     private static final long NONCE = 0x1234_5678_9abc_def0L;
     private static final Instant SENT = Instant.parse("2026-11-24T12:00:00.25Z");

@@ -14,7 +14,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.assertj.core.data.Offset;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
  * test must not change. The services lack the right to set it, and {@code kernel-clock.c} intercepts their calls. Needs
  * root.
  */
-@Tag("release")
 @NeedsRoot
 class TimeServiceIT {
     /** Less than the 400 ms from which on timesyncd would set the clock at once. */

@@ -10,13 +10,11 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 import org.corelink.node.link.LinkSettings.LinkModes;
 import org.corelink.node.link.NetworkLink.Duplex;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Seeded
 class LinkSettingsTest {
     private static final int WORDS = 4;
 

@@ -18,7 +18,6 @@ import org.corelink.gpu.GpuInventory.PowerLimits;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.PcieLink;
 import org.corelink.gpu.PcieLink.PcieLinks;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,7 +149,6 @@ class GresConfTest {
     }
 
     @Test
-    @Tag("long")
     void longWordsTakeLinearTime() {
         LongWords.requireLinearTime(
                 text -> GresConf.parse(text, text, "ws09"),

@@ -12,14 +12,12 @@ import net.jqwik.api.Property;
 import org.corelink.exec.ProcFiles;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.system.SystemReading.MemorySize;
-import org.corelink.testing.Seeded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Seeded
 class ProcSystemTest {
     private static final String STAT = """
         cpu  1000 50 300 8000 200 0 50 400 123 0

@@ -10,7 +10,6 @@ import java.util.List;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
-import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 import net.jqwik.api.domains.DomainContext;
 import org.corelink.gossip.Mode;
@@ -24,13 +23,11 @@ import org.corelink.node.wire.WireField.NodeField;
 import org.corelink.node.wire.WireField.PayloadKind;
 import org.corelink.node.wire.WireField.PublishedState;
 import org.corelink.node.wire.WireField.StateDraft;
-import org.corelink.testing.Seeded;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.json.JsonFactory;
 
 /** Rules for every state, and for any received bytes. */
-@Seeded
 public class NodeStateCodecPropertyTest {
     private static final long NOW = 1_795_442_639_100L;
 
@@ -106,7 +103,6 @@ public class NodeStateCodecPropertyTest {
         readOrRefuse(Payload.of(bytes));
     }
 
-    @Tag("long")
     @Property(tries = 50)
     @Domain(NodeStates.class)
     void everyTruncationIsRefused(@ForAll NodeState state) {
@@ -120,13 +116,11 @@ public class NodeStateCodecPropertyTest {
         }
     }
 
-    @Tag("long")
     @Property(tries = 20_000)
     void anyBytesAreReadOrRefusedButNeverThrow(@ForAll byte[] bytes) {
         readOrRefuse(Payload.of(Arrays.copyOf(bytes, Math.min(bytes.length, Payload.MAX_RECEIVED_BYTES))));
     }
 
-    @Tag("long")
     @Property(tries = 20_000)
     void anyBytesInAMapOfCborAreReadOrRefusedButNeverThrow(@ForAll byte[] bytes) {
         byte[] map = new byte[Math.min(bytes.length, 1_000) + 2];

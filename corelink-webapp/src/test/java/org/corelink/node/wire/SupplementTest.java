@@ -36,7 +36,6 @@ import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.system.SystemReading;
 import org.corelink.node.wire.NodeStateCodec.DecodedState;
 import org.corelink.node.wire.NodeStateCodec.StateDecoder;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -132,7 +131,6 @@ class SupplementTest {
      */
     @ParameterizedTest
     @CsvSource({"8, 1", "8, 2", "8, 3", "8, 4", "8, 8", "16, 1", "16, 2", "16, 3"})
-    @Tag("long")
     void livingProcessesStayKnown(int gpus, int processes) {
         for (int seed = 0; seed < 3; seed++) {
             Random random = new Random(seed);

@@ -13,14 +13,13 @@ import java.util.Optional;
 import java.util.Random;
 import org.corelink.host.real.TinyGguf;
 import org.corelink.search.fit.KvCache;
-import org.corelink.testing.Seeded;
+import org.corelink.testing.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** A damaged file gives a sensible result or a refusal, never another exception. */
-@Seeded
 class ModelParsersFuzzTest {
     private static final Path FILE = Path.of("model");
-    private static final int ROUNDS = Math.clamp(200L * Integer.getInteger("corelink.seeds", 10), 2_000, 50_000);
+    private static final int ROUNDS = 10_000;
     private static final byte[] TELLING = "\0\1\2\t\177\377{}[]\",:-.0e9".getBytes(StandardCharsets.ISO_8859_1);
 
     private interface Parser {
@@ -29,15 +28,18 @@ class ModelParsersFuzzTest {
 
     /** @param from damage starts at or after this offset */
     private static void fuzz(List<byte[]> samples, int from, Parser parser) {
+        Seeds.check(ModelParsersFuzzTest.class, 0, 1, seed -> fuzz(samples, from, parser, new Random(seed)));
+    }
+
+    private static void fuzz(List<byte[]> samples, int from, Parser parser, Random random) {
         int refused = 0;
-        for (int seed = 0; seed < ROUNDS; seed++) {
-            Random random = new Random(seed * 7_919L);
+        for (int round = 0; round < ROUNDS; round++) {
             try {
-                parser.parse(damage(samples.get(seed % samples.size()), random.nextBoolean() ? 0 : from, random));
+                parser.parse(damage(samples.get(round % samples.size()), random.nextBoolean() ? 0 : from, random));
             } catch (ModelFileException e) {
                 refused++;
             } catch (IOException | RuntimeException e) {
-                throw new AssertionError("seed " + seed, e);
+                throw new AssertionError("round " + round, e);
             }
         }
         assertThat(refused).as("both outcomes occur").isStrictlyBetween(0, ROUNDS);
