@@ -1,0 +1,146 @@
+package org.corelink.host.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.real.RealHost.await;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.host.release.Artifacts;
+import org.corelink.host.release.Shell;
+import org.corelink.testing.Sandbox;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link RealHost} with its own kernel and disk: Debian 12 on User-Mode Linux 6.1, with only cgroup v2 and CoreLink as a service. Needs
+ * the prerequisite {@code guest}. A JVM can have one at a time.
+ */
+final class GuestHost implements HostShell, AutoCloseable {
+    private static final String ADDRESS = "10.77.0.2";
+    private static final List<String> CLEAN =
+            List.of("env", "-i", "PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LANG=C.UTF-8");
+
+    /** Process 1 of a PID namespace, so the guest is killed when the standard input closes, even if the JVM crashes. */
+    private static final String KERNEL = """
+        # The kernel traces its processes, which is much faster on a single CPU.
+        cpus=$(taskset -cp $$)
+        setsid taskset -c "${cpus##*[ ,-]}" root/usr/bin/linux.uml mem=2G ubd0=disk root=/dev/ubda rw uml_dir="$(mktemp -d -p .)" cgroup_no_v1=all \\
+            vec0:transport=tap,ifname=guest0,gro=1,mac=02:00:00:00:00:02 con=null con0=null,fd:1 </dev/null &
+        read -r _
+        """;
+
+    private final Path directory;
+    private final RealHost host;
+    private @Nullable Process kernel;
+
+    /** Installs the guest in a chroot, which is much faster than the guest itself. {@link #powerOn} boots it. */
+    GuestHost(Path parent, String name) throws IOException, InterruptedException {
+        Sandbox.require();
+        directory = Files.createDirectories(parent.resolve(name));
+        host = new RealHost(this, directory, ADDRESS);
+        outside("mkdir root; tar -C root --numeric-owner -xpf " + quote(Artifacts.GUEST.toString()));
+        host.write("/etc/hostname", name + "\n");
+        host.write("/etc/hosts", "127.0.0.1 localhost\n127.0.1.1 " + name + "\n");
+        host.write("/etc/resolv.conf", "");
+        host.write(
+                "/etc/systemd/network/lan.network",
+                "[Match]\nName=vec0\n[Network]\nLinkLocalAddressing=no\nAddress=" + ADDRESS + "/24\n");
+        host.run("systemctl enable systemd-networkd; systemctl mask timers.target getty.target e2scrub_reap");
+        host.addAccountsAndGpus();
+        host.installCoreLink();
+        outside("""
+            mke2fs -q -t ext4 -d root disk 4G
+            ip tuntap add guest0 mode tap
+            ip address add 10.77.0.1/24 dev guest0
+            ip link set guest0 up
+            """);
+    }
+
+    RealHost host() {
+        return host;
+    }
+
+    @Override
+    public List<String> command(String... command) {
+        String words = Stream.concat(CLEAN.stream(), Stream.of(command))
+                .map(GuestHost::quote)
+                .collect(Collectors.joining(" "));
+        String enter = kernel == null
+                ? "unshare --net --pid --fork --mount-proc=root/proc chroot root sh -c"
+                : "ssh -F none -i root/etc/ssh/test-key -o BatchMode=yes -o LogLevel=ERROR -o ConnectTimeout=10 -o"
+                      + " ServerAliveInterval=10 -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=known-hosts"
+                      + " -o KexAlgorithms=curve25519-sha256 root@"
+                        + ADDRESS;
+        return List.of(
+                "env",
+                "--chdir=" + directory,
+                "sh",
+                "-c",
+                "exec " + enter + " \"$0\"",
+                kernel == null ? "/sbin/ip link set lo up; exec " + words : words);
+    }
+
+    /** Returns when CoreLink is ready. */
+    void powerOn() throws IOException {
+        kernel = new ProcessBuilder("unshare", "--pid", "--fork", "--kill-child", "--mount-proc", "bash", "-c", KERNEL)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("console").toFile())
+                .start();
+        try {
+            await(
+                    Duration.ofMinutes(5),
+                    () -> outside("curl -sSkf --noproxy '*' -m 30 https://" + ADDRESS + "/readyz"));
+            await(() -> host.run("systemctl is-active systemd-user-sessions"));
+        } catch (AssertionError e) {
+            throw new AssertionError("The guest did not become ready. Its console:\n" + console(), e);
+        }
+    }
+
+    /** The guest loses whatever it hasn't written to its disk. */
+    void cutPower() throws IOException {
+        Process running = Objects.requireNonNull(kernel, "the guest was never powered on");
+        running.getOutputStream().close();
+        running.onExit().join();
+    }
+
+    /** Shuts down cleanly. The kernel is then started anew, because its own restart loses the network. */
+    void reboot() throws IOException {
+        host.tryAs("root", "systemctl reboot");
+        await(Duration.ofMinutes(5), () -> assertThat(console()).contains("reboot: Restarting system"));
+        cutPower();
+        powerOn();
+    }
+
+    private String console() throws IOException {
+        return Files.readString(directory.resolve("console"), StandardCharsets.ISO_8859_1);
+    }
+
+    private void outside(String script) throws IOException, InterruptedException {
+        assertThat(Shell.run(new ProcessBuilder("sh", "-ec", script).directory(directory.toFile())))
+                .as("%s", script)
+                .endsWith("\n0");
+    }
+
+    private static String quote(String word) {
+        return "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (kernel != null) {
+            cutPower();
+        }
+        try {
+            outside("ip link delete guest0; rm -rf --one-file-system root");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
