@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import org.corelink.host.release.Shell;
@@ -15,6 +16,7 @@ import org.corelink.host.release.Shell;
 final class GpuHost implements AutoCloseable {
     private final Path folder;
     private final Process network;
+    private final String idleGpus;
     private Process console;
     private int starts;
 
@@ -37,7 +39,8 @@ final class GpuHost implements AutoCloseable {
             machine.append("%1$d.bus 00000000:1%1$X:00.0\n%1$d.nvlink.0 1\n%1$d.nvlink.0.remote 00000000:1%2$X:00.0\n"
                     .formatted(gpu, gpu ^ 1));
         }
-        Files.writeString(folder.resolve("machine"), machine);
+        idleGpus = machine.toString();
+        Files.writeString(folder.resolve("machine"), idleGpus);
         network = new ProcessBuilder("unshare", "--net", "sh", "-c", "ip link set lo up && echo ready && exec cat")
                 .start();
         assertThat(network.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
@@ -47,13 +50,31 @@ final class GpuHost implements AutoCloseable {
     /** Returns when the console answers commands. */
     void startConsole() throws IOException {
         ProcessBuilder builder = new ProcessBuilder(in(AssembledImage.serve(AssembledImage.FOLDER, 8_443)));
-        builder.command().addAll(List.of("--data", folder.resolve("data").toString()));
+        builder.command().addAll(List.of("--data", data().toString()));
         builder.environment().put("LD_LIBRARY_PATH", folder.toString());
         Path log = folder.resolve("console" + ++starts + ".log");
         console = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
         eventually(() -> assertThat(Shell.run(in(List.of("bash", "-c", ": <>/dev/tcp/127.0.0.1/27104"))))
                 .as("%s", Files.readString(log))
                 .endsWith("0"));
+    }
+
+    Path data() {
+        return folder.resolve("data");
+    }
+
+    /** This process uses 4 GiB and 90% of each of these GPUs. The others are idle. */
+    void setProcess(long pid, int... gpus) throws IOException {
+        String machine = idleGpus;
+        for (int gpu : gpus) {
+            machine = machine.replaceAll("(?m)^" + gpu + "\\.(util.gpu|memory.used) 0\n", "")
+                    + "%1$d.util.gpu 90\n%1$d.util.memory 40\n%1$d.memory.used %3$d\n%1$d.process.0 %2$d C %3$d\n"
+                            .formatted(gpu, pid, 4L << 30);
+        }
+        Files.move(
+                Files.writeString(folder.resolve("next"), machine),
+                folder.resolve("machine"),
+                StandardCopyOption.ATOMIC_MOVE);
     }
 
     void killConsole() {

@@ -25,7 +25,8 @@ public final class ReleasedVersion implements AutoCloseable {
         /** Commit d66828d3. */
         SECOND("d66828d3", "format", "format"),
         THIRD("ee3a351a", "format", "format"),
-        FOURTH("bfe7d449", "format", "format");
+        FOURTH("bfe7d449", "format", "format"),
+        FIFTH("e696ff59", "format", "format");
 
         private final Path program;
 

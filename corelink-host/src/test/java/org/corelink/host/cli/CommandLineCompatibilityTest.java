@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.corelink.gossip.Mode;
+import org.corelink.host.compatibility.CommandFacts;
 import org.corelink.host.machine.FixedFacts;
 import org.corelink.host.machine.HostFacts;
 import org.corelink.host.machine.RecordingRunner;
@@ -23,10 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.core.ObjectReadContext;
-import tools.jackson.core.json.JsonFactory;
 
 /**
  * Scripts that call the {@code corelink} of a release can call today's. {@code --nodes --json} prints an answer of the HTTP API,
@@ -259,24 +256,6 @@ class CommandLineCompatibilityTest {
     }
 
     private void addResult(String line, String json, int exit) {
-        facts.add(line + " ends with " + exit);
-        try (JsonParser parser = new JsonFactory().createParser(ObjectReadContext.empty(), json)) {
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                if (token.isScalarValue()) {
-                    // As jq writes it.
-                    String pointer = parser.streamReadContext().pathAsPointer().toString();
-                    String field =
-                            line + " " + pointer.replaceAll("/\\d+", ".[]").replace('/', '.');
-                    facts.add(field + " " + type(token));
-                    if (CHOICES.contains(field.substring(field.lastIndexOf('.') + 1))) {
-                        facts.add(field + " = " + parser.getString());
-                    }
-                }
-            }
-        }
-    }
-
-    private static String type(JsonToken token) {
-        return token.isBoolean() ? "boolean" : token.isNumeric() ? "number" : "string";
+        facts.addAll(CommandFacts.of(line, exit, json, CHOICES));
     }
 }
