@@ -101,6 +101,8 @@ class BusyNodeIT {
         } finally {
             job.destroyForcibly();
         }
+        // These appear once the node has been alone for some time.
+        FACTS.removeIf(fact -> fact.contains(".cluster.limits.") || fact.contains(".cluster.missing."));
         Files.write(Files.createDirectories(Path.of("target/compatibility")).resolve(FILE), FACTS);
     }
 
