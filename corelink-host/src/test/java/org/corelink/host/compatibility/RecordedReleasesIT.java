@@ -64,7 +64,8 @@ class RecordedReleasesIT {
             first.check("sealed", found);
             joined.check("sealed", found);
             checkAccess(alpha, beta, found);
-            if (beta.recorded("beta.token") instanceof String token) {
+            String token = beta.recorded("beta.token");
+            if (token != null) {
                 found.assertThat(beta.ask(HERE, "/api/v1/cluster", "--header", "Authorization: Bearer " + token))
                         .as("token created by the Manager API")
                         .endsWith(OK);
