@@ -31,9 +31,7 @@ check_javascript() {
     (cd "$ROOT" && "$tool/node_modules/.bin/eslint" --config "$tool/eslint.config.mjs" --max-warnings 0 "${files[@]}")
 }
 
-# At a low priority, because tests run at the same time.
 check_error_prone() {
-    renice -n 10 -p "$BASHPID" >/dev/null
     # With -q, Maven would hide the warnings that fail the build.
     build -Perrorprone test-compile -Dexec.skip -Djandex.skip | sed '/^\[INFO\]/d'
 }
