@@ -261,8 +261,9 @@
               <junit.jupiter.execution.timeout.default>${corelink.test.limit}</junit.jupiter.execution.timeout.default>
               <corelink.suite>${corelink.suite}</corelink.suite>
               <corelink.sources>${maven.multiModuleProjectDirectory}</corelink.sources>
-              <!-- With a database, earlier failures would change the inputs. -->
-              <jqwik.database/>
+              <jqwik.database>target/jqwik-database</jqwik.database>
+              <!-- Ignores earlier failures. PropertySeeds replaces the random seed. -->
+              <jqwik.failures.after.default>RANDOM_SEED</jqwik.failures.after.default>
               <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
               <corelink.cluster.nodes>${corelink.cluster.nodes}</corelink.cluster.nodes>
               <corelink.simulation.hours>${corelink.simulation.hours}</corelink.simulation.hours>

@@ -42,7 +42,7 @@ public final class Seeds {
                 .ifPresent(failure -> {
                     keep(test, failure.seed());
                     throw new AssertionError(
-                            "Seed %1$d fails. Repeat it with: MAVEN_OPTS=-Dcorelink.seed=%1$d ./verify %2$s"
+                            "Seed %1$d fails. To run only that seed, give Maven -Dtest=%2$s -Dcorelink.seed=%1$d"
                                     .formatted(failure.seed(), test),
                             failure.cause());
                 });
