@@ -135,7 +135,11 @@ class CommandLineCompatibilityTest {
                         "--invite --ca-port",
                         "--rotate-keys --ca-port",
                         "--serve --ca-port",
-                        "--ttl VALUE");
+                        "--ttl VALUE",
+                        "agent --ca-port",
+                        "invite --ca-port",
+                        "rotate-keys --ca-port",
+                        "serve --ca-port");
     }
 
     @Test
