@@ -50,7 +50,7 @@ class LaunchersIT {
     private static RealHost host;
     private static JobLog log;
 
-    private enum Launcher {
+    enum Launcher {
         TORCHRUN(
                 "pytorch",
                 "distributed.py",
