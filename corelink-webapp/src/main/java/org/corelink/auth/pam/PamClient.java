@@ -1,6 +1,7 @@
 package org.corelink.auth.pam;
 
 import java.io.IOException;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import org.corelink.shared.Impure;
 public final class PamClient implements AccountCheck {
     private static final System.Logger LOG = System.getLogger(PamProcess.class.getName());
     private static final Duration RETRY = Duration.ofMillis(50);
+    private static final int MAX_DELIVERY_ATTEMPTS = 3;
 
     private final Path socket;
     private final Semaphore signIns = new Semaphore(PamPool.THREADS + PamPool.QUEUE);
@@ -52,8 +54,11 @@ public final class PamClient implements AccountCheck {
     private static final class ProcessEnded extends IOException {
         private static final long serialVersionUID = 1L;
 
-        ProcessEnded(IOException cause) {
+        private final boolean wasUnread;
+
+        ProcessEnded(IOException cause, boolean wasUnread) {
             super("it exited during the request", cause);
+            this.wasUnread = wasUnread;
         }
     }
 
@@ -82,7 +87,20 @@ public final class PamClient implements AccountCheck {
                 throw e;
             }
             LOG.log(System.Logger.Level.DEBUG, "asking again, alone", e);
-            return ask(question, company.writeLock(), deadline);
+            return askAlone(question, deadline);
+        }
+    }
+
+    /** A crashed process loses its connections before its listener, so a request can still reach the listener. That try doesn't count. */
+    private PamAnswer askAlone(PamQuestion question, long deadline) throws IOException, InterruptedException {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return ask(question, company.writeLock(), deadline);
+            } catch (ProcessEnded e) {
+                if (!e.wasUnread || attempt == MAX_DELIVERY_ATTEMPTS) {
+                    throw e;
+                }
+            }
         }
     }
 
@@ -147,7 +165,8 @@ public final class PamClient implements AccountCheck {
         } catch (ClosedChannelException e) {
             throw e;
         } catch (IOException e) {
-            throw new ProcessEnded(e);
+            // Linux resets a connection that is closed with unread data.
+            throw new ProcessEnded(e, frame.hasRemaining() || e instanceof SocketException);
         } finally {
             tooLate.cancel(false);
         }
