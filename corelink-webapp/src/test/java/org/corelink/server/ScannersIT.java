@@ -21,7 +21,10 @@ import org.corelink.testing.NeedsRoot;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -29,12 +32,16 @@ import tools.jackson.databind.json.JsonMapper;
 /** The findings of external scanners: testssl.sh on TLS, wapiti on the pages, with and without a session. */
 @NeedsRoot
 @Prerequisites("scanners")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ScannersIT {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String PASSWORD = MadeUpAccounts.PASSWORD;
 
-    /** All of wapiti's that need no other host and no list of words; guessing passwords is for SignInIT. */
-    private static final String MODULES = "backup,blindsql,cookieflags,crlf,csp,csrf,exec,file,htaccess,http_headers,"
+    /**
+     * All of wapiti's that need no other host and no list of words; guessing passwords is for SignInIT. Not blindsql, which makes most of
+     * the requests and only detects a database's delays. CoreLink has no database.
+     */
+    private static final String MODULES = "backup,cookieflags,crlf,csp,csrf,exec,file,htaccess,http_headers,"
             + "methods,permanentxss,redirect,shellshock,sql,xss";
 
     /** Seconds after which a scan or one of its modules counts as not come to its end. */
@@ -176,6 +183,7 @@ class ScannersIT {
 
     /** Changes are made as long as the password is new; after 5 minutes each leads to the question for it. */
     @Test
+    @Order(1)
     void wapitiFindsNothingInASessionOfAnAdministrator() throws Exception {
         assertThat(wapiti(
                         "Cookie: " + admin.cookie(),
