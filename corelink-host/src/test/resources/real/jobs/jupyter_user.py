@@ -16,9 +16,10 @@ def api(method, resource, **body):
 
 
 def execute(kernel, code):
-    channel = websocket.create_connection(f"ws://127.0.0.1:8888/api/kernels/{kernel}/channels?token=test")
+    channel = websocket.create_connection(f"ws://127.0.0.1:8888/api/kernels/{kernel}/channels?token=test", timeout=180)
     header = {"msg_id": str(uuid.uuid4()), "msg_type": "execute_request", "version": "5.3"}
-    content = {"code": code, "silent": False}
+    # By default, a failing or interrupted cell cancels the requests that arrive right after it.
+    content = {"code": code, "silent": False, "stop_on_error": False}
     channel.send(json.dumps({"channel": "shell", "header": header, "parent_header": {}, "metadata": {}, "content": content}))
     while json.loads(channel.recv())["msg_type"] != "execute_input":
         pass

@@ -110,7 +110,9 @@ class AnsibleIT {
                     .contains(hosts.size() + " nodes: " + hosts.size() + " online"));
             assertThat(on(name, "cat /var/lib/corelink/nodes/*/gossip-mode; systemctl is-enabled corelink"))
                     .isEqualTo("sealed\nenabled\n0");
-            assertThat(on(name, "cat /var/lib/corelink/nodes/*/current/ca.crt")).isEqualTo(ca);
+            // A join changes the CA certificate, which the other nodes fetch with their keys.
+            eventually(() -> assertThat(on(name, "cat /var/lib/corelink/nodes/*/current/ca.crt"))
+                    .isEqualTo(ca));
         }
         assertThat(on(
                         "ws3",

@@ -114,14 +114,18 @@ public final class Browser implements AutoCloseable {
                 .toList();
     }
 
-    /** Opens the collapsed sections whose heading starts with this text. */
-    void expand(String heading) throws IOException {
+    /** Waits for a collapsed section whose heading starts with this text, and opens it. */
+    void expand(String heading) {
         String script = """
-            for (const summary of document.querySelectorAll('details:not([open]) > summary')) {
-              if (summary.innerText.trim().startsWith(arguments[0])) summary.click();
-            }
+            const summary = [...document.querySelectorAll('details:not([open]) > summary')]
+              .find((each) => each.innerText.trim().startsWith(arguments[0]));
+            summary?.click();
+            return summary !== undefined;
             """;
-        send("POST", session + "/execute/sync", Map.of("script", script, "args", List.of(heading)));
+        Map<String, ?> request = Map.of("script", script, "args", List.of(heading));
+        await(() -> assertThat(send("POST", session + "/execute/sync", request).asBoolean())
+                .as("the section %s", heading)
+                .isTrue());
     }
 
     /** Writes {@code target/screenshots/NAME.png}. */

@@ -107,11 +107,15 @@ class LaunchersIT {
         lan.close();
     }
 
-    /** Starts a command of anna in its own process group and cgroup, and returns its process ID. */
+    /**
+     * Starts a command of anna in its own process group and cgroup, and returns its process ID. Like that of a login session, the cgroup
+     * outlives the command. JobLifeTest covers an OOM kill whose cgroup is gone.
+     */
     private static long spawn(String program, String memory, String command) throws IOException {
         return host.spawn(
                 "root",
                 "systemd-run --quiet --scope --uid=anna --gid=anna -p MemoryMax=" + memory
+                        + " sh -c 'setsid -f sleep infinity; exec \"$@\"' sh"
                         + " env --default-signal --chdir=/home/anna HOME=/home/anna PATH=" + bin(program)
                         + ":/usr/bin:/bin PYTHONPATH=" + SCRIPTS + " OMP_NUM_THREADS=1 RAY_USAGE_STATS_ENABLED=0"
                         + " RAY_worker_register_timeout_seconds=600 RAY_raylet_start_wait_time_s=600"

@@ -2,6 +2,7 @@ package org.corelink.feature.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.feature.job.TestNode.LAUNCHER;
+import static org.corelink.testing.ExpectedFailure.expectFailure;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -96,6 +97,22 @@ class JobLifeTest {
         assertThat(pass(20)).containsExactly(state);
         assertThat(job().exitText()).isEqualTo(exit);
         assertThat(news).hasSize(1);
+    }
+
+    /** With cgroup v1, the OOM counter disappears with the job's cgroup, which can happen before the next poll. */
+    @Test
+    void rankKilledWithoutAnOomCounterFailsTheJob() {
+        ws1.kind = Kind.RANKS;
+        startTwoRanks();
+        ws1.exit(101, 9);
+        ws1.exit(102, 15);
+        ws1.exit(LAUNCHER, 256);
+
+        var states = pass(10);
+
+        expectFailure(
+                "a job whose rank is killed is stopped",
+                () -> assertThat(states).containsExactly(JobState.FAILED));
     }
 
     @Test
