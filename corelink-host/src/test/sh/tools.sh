@@ -81,6 +81,7 @@ prepare() {
         ansible) need_packages ansible-core python3-apt ;;
         debian) need_debian "$ROOT/target/debian-base.tar" stable libpam-modules ;;
         docker) need_command docker.io docker && need_command docker.io dockerd && prepare debian ;;
+        firefox) need_packages firefox-esr python3 ;;
         guest) need_packages e2fsprogs openssh-client && need_debian "$ROOT/target/guest.tar" bookworm "$GUEST_PACKAGES" ;;
         image-tools) need_packages podman skopeo docker-compose qemu-user-static ;;
         release) is_current "$ROOT/target/release" || release "$ROOT" ;;

@@ -45,7 +45,7 @@ class ConcurrentStartsIT {
                 .hasSize(1);
         Path store = home.resolve(".corelink");
         assertThat(store.resolve("ca")).isDirectoryContaining("glob:**/ca.crt").isDirectoryContaining("glob:**/ca.key");
-        assertThat(store.resolve("ca").toFile().list()).hasSize(2);
+        assertThat(store.resolve("ca").toFile().list()).containsOnly("ca.crt", "ca.key", "ca-history.crt");
         assertThat(store.toFile().list()).as("no half-made CA is left").noneMatch(name -> name.startsWith(".new-"));
         pairIsWhole(
                 store.resolve("nodes/alpha/current"),

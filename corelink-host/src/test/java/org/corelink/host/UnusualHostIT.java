@@ -89,7 +89,10 @@ class UnusualHostIT {
                     AdministratorAccount.PASSWORD);
             // On a busy host, the first answer may take too long.
             eventually(() -> assertThat(nodesAsNobody(console.port()))
-                    .contains("nobody has no role in CoreLink on this node")
+                    .contains(
+                            user.equals("root")
+                                    ? "nobody is a system account"
+                                    : "can only check the user who started it")
                     .endsWith("\n1"));
         }
     }

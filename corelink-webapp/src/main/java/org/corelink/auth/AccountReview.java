@@ -9,7 +9,6 @@ import org.corelink.auth.pam.AccountCheck;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.PamQuestion;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.auth.pam.LoginDefinitions;
 
 /**
  * Checks the accounts of open sessions again. A session ends when its account was locked, expired, deleted, lost its
@@ -17,6 +16,8 @@ import org.corelink.auth.pam.LoginDefinitions;
  */
 public final class AccountReview {
     private static final System.Logger LOG = System.getLogger(AccountReview.class.getName());
+    private static final String LOST_ROLE = "the account has lost a role";
+    private static final String CHANGED_PASSWORD = "the password was changed or the account is locked";
 
     private final AccountCheck accounts;
     private final Roles roles;
@@ -64,45 +65,48 @@ public final class AccountReview {
                     answer instanceof PamAnswer.Failed(String reason) ? reason + "." : "PAM is busy.");
             return Optional.empty();
         }
+        AccessDecision decision = AccessDecision.of(answer, roles);
         for (SignedInSession session : sessions.list()) {
             if (session.user().name().equals(user)) {
-                objection(session.user(), session.roles(), answer, roles, LoginDefinitions.firstPerson())
+                objection(session.user(), session.roles(), decision, roles)
                         .ifPresentOrElse(
                                 reason -> sessions.end(other -> other.key().equals(session.key()), reason),
                                 () -> sessions.onRoles(
-                                        session, sessionRoles(session.user(), (PamAnswer.Granted) answer, roles)));
+                                        session,
+                                        session.user()
+                                                .method()
+                                                .sessionRoles((AccessDecision.Allowed) decision, roles)));
             }
         }
-        return answer instanceof PamAnswer.Granted granted ? Optional.of(granted.account()) : Optional.empty();
+        return decision instanceof AccessDecision.Allowed access
+                ? Optional.of(access.account().account())
+                : Optional.empty();
     }
 
     /**
      * Whether the account still exists with the same password and at least the same roles. False if PAM did not answer.
      */
     boolean holds(UserPrincipal user, Set<Role> held) throws InterruptedException {
-        PamAnswer answer = accounts.ask(PamQuestion.review(user.name()));
-        return objection(user, held, answer, roles, LoginDefinitions.firstPerson())
+        return objection(user, held, AccessDecision.ask(accounts, roles, user.name()), roles)
                 .isEmpty();
     }
 
     /** Why somebody with these roles must not go on; empty if they may. */
-    static Optional<String> objection(
-            UserPrincipal user, Set<Role> held, PamAnswer answer, Roles roles, long firstPerson) {
-        if (!(answer instanceof PamAnswer.Granted granted) || !granted.account().isPerson(firstPerson)) {
-            return Optional.of("the account may not sign in any more");
+    static Optional<String> objection(UserPrincipal user, Set<Role> held, AccessDecision decision, Roles roles) {
+        if (!(decision instanceof AccessDecision.Allowed access)) {
+            return Optional.of(
+                    switch (((AccessDecision.Denied) decision).reason()) {
+                        case NO_ROLE -> LOST_ROLE;
+                        case LOCKED -> CHANGED_PASSWORD;
+                        default -> "the account may not sign in any more";
+                    });
         }
-        if (!user.method().fingerprint(granted).equals(user.fingerprint())) {
+        if (!user.method().fingerprint(access.account()).equals(user.fingerprint())) {
             return Optional.of(
                     user.method() == SignInMethod.SUDO_LINK
                             ? "the password or the groups were changed, or the account is locked"
-                            : "the password was changed or the account is locked");
+                            : CHANGED_PASSWORD);
         }
-        return sessionRoles(user, granted, roles).containsAll(held)
-                ? Optional.empty()
-                : Optional.of("the account has lost a role");
-    }
-
-    private static Set<Role> sessionRoles(UserPrincipal user, PamAnswer.Granted granted, Roles roles) {
-        return user.method().sessionRoles(roles.of(granted));
+        return user.method().sessionRoles(access, roles).containsAll(held) ? Optional.empty() : Optional.of(LOST_ROLE);
     }
 }

@@ -28,7 +28,7 @@ public enum LoginLinkMode {
         return switch (method) {
             case PASSWORD -> true;
             case SUDO_LINK, ROOT_LINK -> this != NO;
-            case VIEWER_LINK, OWNER_LINK -> this == YES || (this == AUTO && !hasCustomPamRules);
+            case VIEWER_LINK, NAMED_LINK, OWNER_LINK -> this == YES || (this == AUTO && !hasCustomPamRules);
         };
     }
 

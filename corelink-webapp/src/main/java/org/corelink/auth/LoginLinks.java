@@ -12,10 +12,7 @@ import org.corelink.auth.AuditLog.AuditEvent;
 import org.corelink.auth.SignIn.SignInOutcome;
 import org.corelink.auth.SignedInSession.UserPrincipal;
 import org.corelink.auth.pam.AccountCheck;
-import org.corelink.auth.pam.AccountCheck.PamAnswer;
-import org.corelink.auth.pam.AccountCheck.PamQuestion;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.shared.Impure;
 import org.corelink.shared.RateLimiter;
 
@@ -84,7 +81,7 @@ public final class LoginLinks {
         }
     }
 
-    public record Refused(LinkRefusal reason) implements Result, Check {}
+    public record Refused(AccessRefusal reason) implements Result, Check {}
 
     sealed interface Check {}
 
@@ -93,13 +90,13 @@ public final class LoginLinks {
     /** Creates a link. Requests over the rate limit aren't audited, because they would let any user flood the audit log. */
     public Result create(Requester requester, Instant now) throws InterruptedException {
         if (!requests.admits(requester.uid() + ":" + requester.account(), System.nanoTime())) {
-            return new Refused(LinkRefusal.RATE_LIMITED);
+            return new Refused(AccessRefusal.RATE_LIMITED);
         }
         return switch (check(requester.account(), requester.method())) {
             case Refused refused -> refuse(requester, refused);
             case Passed passed
             when requester.uid() != 0 && requester.uid() != passed.uid() ->
-                refuse(requester, new Refused(LinkRefusal.ACCOUNT_CHECK_FAILED));
+                refuse(requester, new Refused(AccessRefusal.ACCOUNT_CHECK_FAILED));
             case Passed passed -> store(requester, passed, now);
         };
     }
@@ -110,53 +107,47 @@ public final class LoginLinks {
         String token = HexFormat.of().formatHex(bytes);
         Role role = Collections.max(passed.roles());
         tokens.add(token, passed.user(), now, System.nanoTime());
-        audit.record(event("login-link-created", requester).with("role", role.roleName()));
+        audit.record(
+                event("login-link-created", requester, passed.user().method()).with("role", role.roleName()));
         return new Created(token, passed.user().name(), role, now.plus(LIFETIME));
     }
 
     private Refused refuse(Requester requester, Refused refused) {
-        audit.record(event("login-link-refused", requester)
+        audit.record(event("login-link-refused", requester, requester.method())
                 .with("reason", refused.reason().auditReason()));
         return refused;
     }
 
-    private static AuditEvent event(String what, Requester requester) {
+    private static AuditEvent event(String what, Requester requester, SignInMethod method) {
         return AuditEvent.of(what, "", requester.account())
                 .with("uid", Long.toString(requester.uid()))
-                .with("method", requester.method().key());
+                .with("method", method.key());
     }
 
     /** Root needs no account check or role, because it controls the node anyway. */
     private Check check(String name, SignInMethod method) throws InterruptedException {
         if (!allowed.test(method)) {
-            return new Refused(allowed.test(SignInMethod.ROOT_LINK) ? LinkRefusal.ROOT_ONLY : LinkRefusal.TURNED_OFF);
+            return new Refused(
+                    allowed.test(SignInMethod.ROOT_LINK) ? AccessRefusal.ROOT_ONLY : AccessRefusal.TURNED_OFF);
         }
         if (method == SignInMethod.ROOT_LINK) {
             return new Passed(new UserPrincipal(UnixAccount.ROOT.name(), "", method), 0, Role.ADMIN.withThoseBelow());
         }
-        if (!PamLoginModule.isPlausibleName(name)) {
-            return new Refused(LinkRefusal.ACCOUNT_CHECK_FAILED);
-        }
-        return switch (accounts.ask(PamQuestion.review(name))) {
-            case PamAnswer.Granted granted -> check(granted, method);
-            case PamAnswer.Refused _, PamAnswer.PasswordExpired _ -> new Refused(LinkRefusal.ACCOUNT_CHECK_FAILED);
-            case PamAnswer.Busy _, PamAnswer.Failed _ -> new Refused(LinkRefusal.PAM_UNAVAILABLE);
+        return switch (AccessDecision.ask(accounts, roles, name)) {
+            case AccessDecision.Denied(AccessRefusal reason) -> new Refused(reason);
+            case AccessDecision.Allowed access -> pass(access, method);
         };
     }
 
-    private Check check(PamAnswer.Granted granted, SignInMethod method) {
-        UnixAccount account = granted.account();
-        if (!account.isPerson(LoginDefinitions.firstPerson())) {
-            return new Refused(LinkRefusal.NO_LOGIN);
-        }
-        if (granted.locked()) {
-            return new Refused(LinkRefusal.LOCKED);
-        }
-        Set<Role> held = method.sessionRoles(roles.of(granted));
-        return held.isEmpty()
-                ? new Refused(LinkRefusal.NO_ROLE)
-                : new Passed(
-                        new UserPrincipal(account.name(), method.fingerprint(granted), method), account.uid(), held);
+    private Passed pass(AccessDecision.Allowed access, SignInMethod requested) {
+        boolean hasNamedRole = requested == SignInMethod.VIEWER_LINK
+                && SignInMethod.NAMED_LINK.sessionRoles(access, roles).contains(Role.OPERATOR);
+        SignInMethod method = hasNamedRole ? SignInMethod.NAMED_LINK : requested;
+        UnixAccount account = access.account().account();
+        return new Passed(
+                new UserPrincipal(account.name(), method.fingerprint(access.account()), method),
+                account.uid(),
+                method.sessionRoles(access, roles));
     }
 
     /**
@@ -186,7 +177,7 @@ public final class LoginLinks {
         if (check instanceof Passed passed && passed.user().equals(user)) {
             return new SignInOutcome.Welcome(user, passed.roles());
         }
-        if (check.equals(new Refused(LinkRefusal.PAM_UNAVAILABLE))) {
+        if (check.equals(new Refused(AccessRefusal.PAM_UNAVAILABLE))) {
             audit.record(AuditEvent.of("sign-in-unavailable", address, user.name()));
             return new SignInOutcome.Unavailable();
         }
@@ -194,7 +185,7 @@ public final class LoginLinks {
         return fail(
                 address,
                 user.name(),
-                check instanceof Refused(LinkRefusal reason) ? reason.auditReason() : "account changed");
+                check instanceof Refused(AccessRefusal reason) ? reason.auditReason() : "account changed");
     }
 
     /**

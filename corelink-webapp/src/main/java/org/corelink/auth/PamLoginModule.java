@@ -20,8 +20,6 @@ import org.corelink.auth.SignedInSession.UserPrincipal;
 import org.corelink.auth.pam.AccountCheck;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.PamQuestion;
-import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.auth.pam.PamPrompt.Prompter;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
@@ -105,7 +103,7 @@ public final class PamLoginModule implements LoginModule {
         try {
             return switch (accounts.ask(
                     PamQuestion.signIn(name, new String(secret), client.address(), client.prompter()))) {
-                case PamAnswer.Granted granted -> admit(granted, roles.of(granted));
+                case PamAnswer.Granted granted -> admit(granted, AccessDecision.of(granted, roles));
                 case PamAnswer.Refused _ -> throw new FailedLoginException("PAM refused");
                 case PamAnswer.PasswordExpired(String said) ->
                     throw new PasswordExpiredException(PrintableText.clean(said, MAX_SAID));
@@ -118,17 +116,15 @@ public final class PamLoginModule implements LoginModule {
         }
     }
 
-    private static Set<Principal> admit(PamAnswer.Granted granted, Set<Role> roles) throws FailedLoginException {
-        UnixAccount account = granted.account();
-        if (!account.isPerson(LoginDefinitions.firstPerson())) {
-            throw new FailedLoginException("not the account of a person");
-        }
-        if (roles.isEmpty()) {
-            throw new NoRoleException();
+    private static Set<Principal> admit(PamAnswer.Granted granted, AccessDecision access) throws FailedLoginException {
+        if (access instanceof AccessDecision.Denied(AccessRefusal reason)) {
+            throw reason == AccessRefusal.NO_ROLE
+                    ? new NoRoleException()
+                    : new FailedLoginException(reason.auditReason());
         }
         Set<Principal> admitted = new HashSet<>();
-        admitted.add(new UserPrincipal(account.name(), granted.fingerprint()));
-        roles.forEach(role -> admitted.add(new RolePrincipal(role)));
+        admitted.add(new UserPrincipal(granted.account().name(), granted.fingerprint()));
+        access.roles().forEach(role -> admitted.add(new RolePrincipal(role)));
         return admitted;
     }
 

@@ -56,7 +56,7 @@ public record PasswordQuestion(
         return switch (method) {
             case PASSWORD -> "";
             case SUDO_LINK -> "sudo corelink login";
-            case VIEWER_LINK, OWNER_LINK, ROOT_LINK -> "corelink login";
+            case VIEWER_LINK, NAMED_LINK, OWNER_LINK, ROOT_LINK -> "corelink login";
         };
     }
 }

@@ -22,7 +22,8 @@ public enum Role {
     /** May administer: manager, invitations, keys. */
     ADMIN;
 
-    private static final Set<String> ADMIN_GROUPS = Set.of("sudo", "docker");
+    /** Members of these groups can become root. */
+    static final Set<String> ROOT_GROUPS = Set.of("sudo", "wheel");
 
     /** The name in {@code web.xml} and in the realm, for example {@code "viewer"}. */
     public String roleName() {
@@ -43,7 +44,7 @@ public enum Role {
      * The role of a person without a file of roles, and its reason.
      *
      * <p>If this host has any of the groups {@code corelink-viewer}, {@code -operator}, {@code -admin}, these decide
-     * alone. Otherwise members of {@code sudo} or {@code docker} are admin, and other people viewer.
+     * alone. Otherwise members of {@code sudo}, {@code wheel} or {@code docker} are admin, and other people viewer.
      *
      * @param userGroups names of the person's groups
      * @param hostHasRoleGroups whether any of the three groups exists on this host
@@ -63,7 +64,9 @@ public enum Role {
                         .toList()
                 : Stream.concat(
                                 Stream.of(new RoleGrant(VIEWER, RoleGrant.EVERYBODY)),
-                                ADMIN_GROUPS.stream().sorted().map(group -> new RoleGrant(ADMIN, group)))
+                                Stream.concat(ROOT_GROUPS.stream(), Stream.of("docker"))
+                                        .sorted()
+                                        .map(group -> new RoleGrant(ADMIN, group)))
                         .toList();
     }
 

@@ -9,6 +9,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +40,7 @@ public final class RoleFile implements Roles {
     private static final int MAX_BYTES = 1 << 20;
 
     private final Path path;
+    private final OptionalLong owner;
     private final FileCalls folder;
     private final Map<String, Boolean> existing = new ConcurrentHashMap<>();
     private final WatchedFile<RoleRules> file;
@@ -48,6 +50,12 @@ public final class RoleFile implements Roles {
     private volatile SignInAccess withoutFile = SignInAccess.UNKNOWN;
 
     public RoleFile(Path path) {
+        this(path, OptionalLong.empty());
+    }
+
+    /** @param owner the uid that runs the server. It's always an admin, because it can edit the file anyway */
+    public RoleFile(Path path, OptionalLong owner) {
+        this.owner = owner;
         this.path = path;
         folder = new FileCalls(path.toAbsolutePath().getParent());
         file = new WatchedFile<>(path, WhileInvalid.PREVIOUS, RoleRules.UNREADABLE, RoleFile::read);
@@ -66,9 +74,24 @@ public final class RoleFile implements Roles {
 
     /** The role of an account, and its reason; empty for a person who may not come in. */
     public Optional<RoleGrant> grant(PamAnswer.Granted granted) {
+        if (isOwner(granted)) {
+            return Optional.of(new RoleGrant(
+                    Role.ADMIN, RoleGrant.PERSON + granted.account().name()));
+        }
         return current()
                 .map(rules -> rules.grant(RoleGrant.namesOf(granted.account()), this::mayExist))
                 .orElseGet(() -> Role.grant(granted.account().groups(), granted.roleGroupsExist()));
+    }
+
+    private boolean isOwner(PamAnswer.Granted granted) {
+        return owner.equals(OptionalLong.of(granted.account().uid()));
+    }
+
+    @Override
+    public Optional<Role> byName(String user) {
+        return current()
+                .flatMap(rules -> rules.grant(Set.of(RoleGrant.PERSON + user), this::mayExist))
+                .map(RoleGrant::role);
     }
 
     /** Where the roles are written. */
@@ -104,6 +127,10 @@ public final class RoleFile implements Roles {
     public synchronized void set(PamAnswer.Granted person, Role role) throws IOException {
         if (grant(person).filter(grant -> grant.role() == role).isPresent()) {
             return;
+        }
+        if (isOwner(person)) {
+            throw new IllegalArgumentException(
+                    person.account().name() + " runs this server, and so is always an admin");
         }
         folder.requireAnswer();
         Optional<byte[]> before = PrivateFile.read(path, MAX_BYTES);

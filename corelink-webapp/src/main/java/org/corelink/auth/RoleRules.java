@@ -28,10 +28,7 @@ import org.corelink.files.SettingsFile.SettingsException;
  * @param problems a message for each invalid line
  */
 record RoleRules(Map<Role, List<List<String>>> groups, List<String> problems) {
-    /** Members of these groups can change the file, since they can become root. */
-    private static final Set<String> ROOT_GROUPS = Set.of("sudo", "wheel");
-
-    /** Only members of those groups may sign in. */
+    /** Only members of {@link Role#ROOT_GROUPS} may sign in. */
     static final RoleRules UNREADABLE = new RoleRules(Map.of(), List.of("the file is unreadable"));
 
     /** No mark of a remark is a name. */
@@ -136,8 +133,11 @@ record RoleRules(Map<Role, List<List<String>>> groups, List<String> problems) {
             if (found.isPresent()) {
                 return found;
             }
-            if (role == Role.ADMIN && !Collections.disjoint(own, ROOT_GROUPS) && lacksAdministrators(exists)) {
-                return ROOT_GROUPS.stream().filter(own::contains).findFirst().map(name -> new RoleGrant(role, name));
+            if (role == Role.ADMIN && !Collections.disjoint(own, Role.ROOT_GROUPS) && lacksAdministrators(exists)) {
+                return Role.ROOT_GROUPS.stream()
+                        .filter(own::contains)
+                        .findFirst()
+                        .map(name -> new RoleGrant(role, name));
             }
         }
         return Optional.empty();

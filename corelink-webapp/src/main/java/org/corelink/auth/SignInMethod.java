@@ -3,6 +3,7 @@ package org.corelink.auth;
 import java.util.Set;
 import java.util.TreeSet;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
+import org.corelink.auth.pam.PasswordState;
 import org.corelink.shared.Sha256;
 
 /** How a session was opened, which decides its role and how it confirms admin actions. */
@@ -10,6 +11,8 @@ public enum SignInMethod {
     PASSWORD("password"),
     /** A link that an account created for itself. Any process of that account can do so, so it only grants the viewer role. */
     VIEWER_LINK("viewer-link"),
+    /** The same for an account without a password, which has no other way in. It grants the role that was assigned to it by name. */
+    NAMED_LINK("named-link"),
     /** A link of the user who runs the server without root, and so can already change its files. */
     OWNER_LINK("owner-link"),
     /** A link that root created for the account that ran sudo. */
@@ -32,13 +35,14 @@ public enum SignInMethod {
         return this != PASSWORD;
     }
 
-    /** The roles of a session whose account has {@code accountRoles}; none if the account has none. */
-    Set<Role> sessionRoles(Set<Role> accountRoles) {
-        if (accountRoles.isEmpty()) {
-            return accountRoles;
-        }
+    Set<Role> sessionRoles(AccessDecision.Allowed access, Roles roles) {
         return switch (this) {
-            case PASSWORD, OWNER_LINK -> accountRoles;
+            case PASSWORD, OWNER_LINK -> access.roles();
+            case NAMED_LINK ->
+                roles.byName(access.account().account().name())
+                        .filter(_ -> access.account().password() == PasswordState.NONE)
+                        .orElse(Role.VIEWER)
+                        .withThoseBelow();
             case VIEWER_LINK -> Role.VIEWER.withThoseBelow();
             case SUDO_LINK, ROOT_LINK -> Role.ADMIN.withThoseBelow();
         };

@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import org.corelink.auth.AccessDecision;
+import org.corelink.auth.AccessRefusal;
 import org.corelink.auth.Role;
 import org.corelink.exec.ProcFiles;
 import org.corelink.exec.RunningProcess;
@@ -112,7 +114,10 @@ final class CommandProtocol {
         if (!process.get().isThere()) {
             throw new IOException("the client has exited, and its pid may have been reused");
         }
-        return run(message, caller(connection.uid(), user, message.sudoUser()));
+        AccessDecision access = connection.uid() == 0
+                ? new AccessDecision.Denied(AccessRefusal.NO_LOGIN)
+                : settings.accounts().decide(user);
+        return run(message, caller(connection.uid(), user, access.roles(), message.sudoUser()), access);
     }
 
     private String invisible() {
@@ -125,19 +130,19 @@ final class CommandProtocol {
                 + " command on the host. If /proc is mounted with hidepid, CoreLink must run as root.";
     }
 
-    private Caller caller(long uid, String user, String sudoUser) throws IOException, InterruptedException {
-        Set<Role> roles = uid == 0 ? Set.of() : settings.accounts().rolesOf(user);
+    private Caller caller(long uid, String user, Set<Role> roles, String sudoUser) throws IOException {
         Optional<String> sudo = Optional.of(PrintableText.clean(sudoUser, MAX_NAME))
                 .filter(name -> uid == 0 && !name.isEmpty() && !name.equals(user));
         return new Caller(uid, user, roles, uid == RunningProcess.ownerOf(ProcFiles.PROC.resolve("self")), sudo);
     }
 
-    private LocalReply run(Message message, Caller caller) throws InterruptedException {
+    private LocalReply run(Message message, Caller caller, AccessDecision access) throws InterruptedException {
         if (!(commands.get(message.command()) instanceof LocalCommand.Simple command)) {
             return LocalReply.notUnderstood();
         }
-        if (command.needsRole() && !caller.mayView()) {
-            return LocalReply.failure(LocalReply.NO_ROLE, noRole(caller));
+        if (command.needsRole() && !caller.mayView() && access instanceof AccessDecision.Denied(AccessRefusal reason)) {
+            return LocalReply.failure(
+                    LocalReply.NO_ROLE, reason.describe(PrintableText.clean(caller.user(), MAX_NAME)));
         }
         try {
             return command.handler()
@@ -147,14 +152,6 @@ final class CommandProtocol {
             return LocalReply.failure(
                     1, "The command failed because of an internal error. CoreLink's log has the details.");
         }
-    }
-
-    private static String noRole(Caller caller) {
-        String user = PrintableText.clean(caller.user(), MAX_NAME);
-        return user
-                + " has no role in CoreLink on this node. Ask an admin to give you one under Admin > Users in the web"
-                + " UI. System accounts and locked or expired accounts can't have a role, and a server that wasn't"
-                + " started as root only accepts its own user.";
     }
 
     private static String terminated(String text) {

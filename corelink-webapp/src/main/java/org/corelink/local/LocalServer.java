@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
-import org.corelink.auth.Role;
+import org.corelink.auth.AccessDecision;
 import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
 
@@ -29,7 +29,8 @@ import org.corelink.shared.Impure;
  * because it also reaches a server in a container.
  *
  * <p>Each server on a node takes the first free address from 127.0.0.1 up, always with the same port, and clients find them all in
- * {@code /proc/net/tcp}. A node has one GPU queue, which belongs to the server on 127.0.0.1. Another server takes over when that one stops.
+ * {@code /proc/net/tcp}. A server with a GPU queue moves to 127.0.0.1 when that is free. Any user can take that address, so
+ * {@code corelink run} prefers root's queue on any other.
  */
 @Impure
 public final class LocalServer implements Closeable {
@@ -39,6 +40,7 @@ public final class LocalServer implements Closeable {
     private static final System.Logger LOG = System.getLogger(LocalServer.class.getName());
 
     private static final int QUEUE_ADDRESS = 1;
+    private static final String QUEUE_QUESTION = "corelink-has-queue-1";
     private static final int LAST_ADDRESS = 254;
     private static final int MAX_CONNECTIONS = 1_000;
     private static final Duration RETRY = Duration.ofSeconds(5);
@@ -65,7 +67,7 @@ public final class LocalServer implements Closeable {
     /** Looks up roles; may block. */
     @FunctionalInterface
     public interface Accounts {
-        Set<Role> rolesOf(String user) throws InterruptedException;
+        AccessDecision decide(String user) throws InterruptedException;
     }
 
     private LocalServer(Settings settings, List<LocalCommand> all) {
@@ -82,7 +84,7 @@ public final class LocalServer implements Closeable {
             LOG.log(
                     System.Logger.Level.INFO,
                     "Another server on this node is listening on 127.0.0.1:" + PORT
-                            + ", so corelink run uses that one.");
+                            + ". corelink run prefers root's server, and then the one on that address.");
         }
         listener = Thread.ofPlatform().daemon().name("local-listener").unstarted(() -> listen(first));
     }
@@ -197,8 +199,9 @@ public final class LocalServer implements Closeable {
             if (greeting.equals(CommandProtocol.GREETING)) {
                 connection.letNextProceed();
                 protocol.serve(connection);
-            } else if (commands.get(greeting) instanceof LocalCommand.Queued queued
-                    && connection.serverNumber() == QUEUE_ADDRESS) {
+            } else if (greeting.equals(QUEUE_QUESTION)) {
+                connection.send(hasQueue ? "yes" : "no");
+            } else if (commands.get(greeting) instanceof LocalCommand.Queued queued) {
                 queued.handler().serve(connection);
             }
         } catch (IOException e) {

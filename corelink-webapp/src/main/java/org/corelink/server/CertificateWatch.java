@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.feature.manager.ConnectorControl;
 import org.corelink.shared.TaskThread;
+import org.corelink.tls.CaHistory;
+import org.corelink.tls.SiteCertificate;
 
 /** Uses renewed certificates for new connections. A renewal replaces the certificate and the key separately. */
 final class CertificateWatch implements AutoCloseable {
@@ -23,7 +25,11 @@ final class CertificateWatch implements AutoCloseable {
     /** A watch of the present files, which are read afterwards. */
     CertificateWatch(ServerConfig config) {
         files = Stream.concat(
-                        Stream.of(config.certificate(), config.privateKey()),
+                        Stream.of(
+                                config.certificate(),
+                                config.privateKey(),
+                                NodeTls.nodeFile(config, SiteCertificate.SHORT_NAME_FILE),
+                                NodeTls.nodeFile(config, CaHistory.FILE)),
                         config.settings().access().certificate().stream()
                                 .flatMap(site -> Stream.of(site.certificate(), site.privateKey())))
                 .toList();
@@ -46,7 +52,10 @@ final class CertificateWatch implements AutoCloseable {
         used = state;
         try {
             connector.reloadTls();
-            LOG.log(System.Logger.Level.INFO, "Now using the TLS certificates {0}", files);
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "Now using the TLS certificates {0}",
+                    files.stream().filter(Files::exists).toList());
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,

@@ -129,7 +129,9 @@ final class ConsoleParts {
                 ReadingStore.class,
                 console.run(new ReadingStore(
                         config.data(), config.settings().historySize(), Clock.systemUTC(), watch::view)));
-        features = console.add(Features.class, Features.start(console, config, login::rolesOf));
+        features = console.add(
+                Features.class,
+                Features.start(console, config, user -> login.decide(user).roles()));
         console.add(Menu.class, features.menu());
         console.add(
                 ClusterControl.class,

@@ -105,7 +105,10 @@ public final class EmbeddedTomcat implements AutoCloseable {
         tomcat.getEngine().setBackgroundProcessorDelay(BACKGROUND_SECONDS);
         ((StandardServer) tomcat.getServer()).setPeriodicEventDelay(0);
         CertificateWatch certificates = new CertificateWatch(config);
-        tomcat.setConnector(TlsConnector.of(config, tlsFiles(config)));
+        TlsFiles tlsFiles = tlsFiles(config);
+        tomcat.setConnector(TlsConnector.of(config, tlsFiles));
+        NodeTls nodeTls = new NodeTls(tomcat.getConnector(), config);
+        nodeTls.extend(tlsFiles);
         tomcat.getHost()
                 .getPipeline()
                 .addValve(new SecurityHeadersValve(config.settings().access().hsts()));
@@ -113,7 +116,9 @@ public final class EmbeddedTomcat implements AutoCloseable {
         TrustedProxies.addTo(
                 tomcat.getHost().getPipeline(), config.settings().access().proxies());
         Optional<SiteTls> site = SiteTls.of(tomcat.getConnector(), config);
-        tomcat.getHost().getPipeline().addValve(new HostNameValve(config.certificate(), () -> names(config, site)));
+        tomcat.getHost()
+                .getPipeline()
+                .addValve(new HostNameValve(config.certificate(), () -> names(config, nodeTls, site)));
         tomcat.getHost()
                 .getPipeline()
                 .addValve(new PathValve(config.settings().access().path()));
@@ -129,7 +134,7 @@ public final class EmbeddedTomcat implements AutoCloseable {
         StandardContext context = ConsoleContext.of(config, tomcat, login);
         tomcat.getHost().addChild(context);
         ServerContext handover =
-                new ServerContext(config, login, new TomcatConnector(tomcat.getConnector(), config, site), ca);
+                new ServerContext(config, login, new TomcatConnector(tomcat.getConnector(), config, nodeTls, site), ca);
         context.getPipeline().addValve(new AllowedAddressValve(config.data(), handover::interfaces, login.audit()));
         context.getServletContext().setAttribute(ServerContext.ATTRIBUTE, handover);
         certificates.start(handover.connector());
@@ -151,9 +156,10 @@ public final class EmbeddedTomcat implements AutoCloseable {
     }
 
     /** Under which the console answers, besides those in the node's certificate. */
-    private static Set<String> names(ServerConfig config, Optional<SiteTls> site) {
+    private static Set<String> names(ServerConfig config, NodeTls nodeTls, Optional<SiteTls> site) {
         Set<String> names = new TreeSet<>(config.settings().access().publicNames());
         names.addAll(List.of("localhost", config.name().toLowerCase(Locale.ROOT)));
+        names.addAll(nodeTls.shortNames());
         site.ifPresent(tls -> names.addAll(tls.names()));
         return names;
     }

@@ -8,6 +8,7 @@ import org.corelink.api.Api;
 import org.corelink.console.Console;
 import org.corelink.console.Encryption;
 import org.corelink.feature.alert.AlertService;
+import org.corelink.feature.alert.OwnCertificate;
 import org.corelink.feature.event.CardStore;
 import org.corelink.feature.job.JobTracker;
 import org.corelink.feature.terminal.ServerFacts;
@@ -28,7 +29,7 @@ final class LocalWiring {
                 httpsPort,
                 pathOnHost(handover.config().data()),
                 launch(handover.config()) == Launch.CONTAINER,
-                handover.login()::rolesOf);
+                handover.login()::decide);
         console.run(LocalServer.start(settings, console.get(Features.class).localCommands()));
     }
 
@@ -40,7 +41,13 @@ final class LocalWiring {
                 config.name(),
                 console.get(Encryption.class)::status,
                 access.path().text(),
-                port -> access.address(config.name(), port),
+                port -> OwnCertificate.read(
+                                config.certificate(),
+                                access.certificate(),
+                                config.name(),
+                                access.address(config.name(), port),
+                                Instant.now())
+                        .address(),
                 launch(config),
                 System.getProperty("user.name"),
                 ProcessHandle.current().pid(),

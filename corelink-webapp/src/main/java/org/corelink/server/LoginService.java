@@ -7,12 +7,14 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Predicate;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
 import javax.security.auth.login.Configuration;
+import org.corelink.auth.AccessDecision;
 import org.corelink.auth.AccountReview;
 import org.corelink.auth.AuditFile;
 import org.corelink.auth.AuditLog;
@@ -32,13 +34,12 @@ import org.corelink.auth.SignInMethod;
 import org.corelink.auth.StepUp;
 import org.corelink.auth.TokenFile;
 import org.corelink.auth.pam.AccountCheck;
-import org.corelink.auth.pam.AccountCheck.PamAnswer;
-import org.corelink.auth.pam.AccountCheck.PamQuestion;
-import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.auth.pam.PamClient;
 import org.corelink.auth.pam.PamPool;
 import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.console.Console;
+import org.corelink.exec.ProcFiles;
+import org.corelink.exec.RunningProcess;
 import org.corelink.feature.display.DisplayLinks;
 import org.corelink.feature.people.LinkCommand;
 import org.corelink.feature.people.LinkHosts;
@@ -67,7 +68,7 @@ final class LoginService implements AutoCloseable {
     private final SessionGuard sessions;
     private final AccountReview review;
     private final LoginLinks links;
-    private final LinkHosts linkHosts;
+    private final LinkCommand linkCommand;
     private final PasswordCache passwords;
     private final TokenFile tokens;
     private final DisplayLinks displays;
@@ -76,7 +77,6 @@ final class LoginService implements AutoCloseable {
     private final ExecutorService writer = BlockingThreads.upTo(1, "login-sessions");
 
     private LoginService(AccountCheck accounts, RoleFile roles, ServerConfig config, LinkHosts linkHosts) {
-        this.linkHosts = linkHosts;
         this.accounts = accounts;
         this.roles = roles;
         auditFile = config.data().resolve("audit.log");
@@ -88,6 +88,7 @@ final class LoginService implements AutoCloseable {
                 method -> settings.loginLinks().allows(method, AccountCheck.hasCustomRules(settings.pamService()));
         review = new AccountReview(accounts, roles, sessions, allowed);
         links = new LoginLinks(accounts, roles, allowed, audit);
+        linkCommand = new LinkCommand(links, linkHosts, config.certificate(), !(accounts instanceof PamClient));
         signIn = new SignIn(new PamConfiguration(accounts, roles), audit);
         dialogs = new SignInDialogs(signIn);
         passwords = new PasswordCache(new SignInPasswords(signIn), salt());
@@ -125,9 +126,14 @@ final class LoginService implements AutoCloseable {
      */
     static LoginService start(ServerConfig config, Accounts accounts) throws StartException {
         try {
-            RoleFile roles = new RoleFile(config.data().resolve("roles"));
             LinkHosts linkHosts = linkHosts(config);
-            LoginService login = new LoginService(accounts.open(config), roles, config, linkHosts);
+            long uid = RunningProcess.ownerOf(ProcFiles.PROC.resolve("self"));
+            AccountCheck check = accounts.open(config);
+            // PAM only runs in this process if a user has started it without root.
+            RoleFile roles = new RoleFile(
+                    config.data().resolve("roles"),
+                    check instanceof PamPool ? OptionalLong.of(uid) : OptionalLong.empty());
+            LoginService login = new LoginService(check, roles, config, linkHosts);
             login.startTimers();
             return login;
         } catch (IOException e) {
@@ -204,12 +210,9 @@ final class LoginService implements AutoCloseable {
         return displays;
     }
 
-    /** The roles of an account of this node; none if there is no such account, or PAM does not answer. Blocks. */
-    Set<Role> rolesOf(String user) throws InterruptedException {
-        return accounts.ask(PamQuestion.review(user)) instanceof PamAnswer.Granted granted
-                        && granted.account().isPerson(LoginDefinitions.firstPerson())
-                ? roles.of(granted)
-                : Set.of();
+    /** Blocks while PAM is asked. */
+    AccessDecision decide(String user) throws InterruptedException {
+        return AccessDecision.ask(accounts, roles, user);
     }
 
     /** Adds the parts that show people and their roles. */
@@ -217,7 +220,7 @@ final class LoginService implements AutoCloseable {
         console.add(AccountCheck.class, accounts);
         console.add(AccountReview.class, review);
         console.add(LoginLinks.class, links);
-        console.add(LinkCommand.class, new LinkCommand(links, linkHosts, !(accounts instanceof PamClient)));
+        console.add(LinkCommand.class, linkCommand);
         console.add(RoleFile.class, roles);
         console.add(LastSignIns.class, audit);
         console.add(DisplayLinks.class, displays);

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.corelink.feature.manager.ConnectorControl;
 import org.corelink.feature.nodes.ClusterCa;
 import org.corelink.shared.StartException;
 
@@ -17,12 +16,12 @@ final class ServerContext {
 
     private final ServerConfig config;
     private final LoginService login;
-    private final ConnectorControl connector;
+    private final TomcatConnector connector;
     private final ClusterCa ca;
     private volatile Supplier<List<String>> interfaces = List::of;
     private final AtomicReference<StartException> failure = new AtomicReference<>();
 
-    ServerContext(ServerConfig config, LoginService login, ConnectorControl connector, ClusterCa ca) {
+    ServerContext(ServerConfig config, LoginService login, TomcatConnector connector, ClusterCa ca) {
         this.config = config;
         this.login = login;
         this.connector = connector;
@@ -37,7 +36,7 @@ final class ServerContext {
         return login;
     }
 
-    ConnectorControl connector() {
+    TomcatConnector connector() {
         return connector;
     }
 

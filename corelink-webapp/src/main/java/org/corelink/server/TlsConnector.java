@@ -91,15 +91,22 @@ final class TlsConnector {
 
     /** Uses another certificate for clients that ask for one of its names. */
     static void add(Connector connector, SiteCertificate site, MinimumTls least) {
-        for (String name : site.servedNames()) {
-            SSLHostConfig tls = tls(least);
-            tls.setHostName(name);
-            SSLHostConfigCertificate certificate =
-                    new SSLHostConfigCertificate(tls, SSLHostConfigCertificate.Type.UNDEFINED);
-            certificate.setCertificateKeystore(store(site, certificate.getCertificateKeystorePassword()));
-            tls.addCertificate(certificate);
-            ((Http11NioProtocol) connector.getProtocolHandler()).addSslHostConfig(tls, true);
-        }
+        site.servedNames().forEach(name -> add(connector, name, site, least));
+    }
+
+    /** The name for clients that ask for no name with its own certificate. */
+    static String defaultName(Connector connector) {
+        return ((Http11NioProtocol) connector.getProtocolHandler()).getDefaultSSLHostConfigName();
+    }
+
+    static void add(Connector connector, String name, SiteCertificate site, MinimumTls least) {
+        SSLHostConfig tls = tls(least);
+        tls.setHostName(name);
+        SSLHostConfigCertificate certificate =
+                new SSLHostConfigCertificate(tls, SSLHostConfigCertificate.Type.UNDEFINED);
+        certificate.setCertificateKeystore(store(site, certificate.getCertificateKeystorePassword()));
+        tls.addCertificate(certificate);
+        ((Http11NioProtocol) connector.getProtocolHandler()).addSslHostConfig(tls, true);
     }
 
     /** In memory only, so that no other file has the key. */

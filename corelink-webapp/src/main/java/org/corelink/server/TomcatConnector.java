@@ -22,10 +22,12 @@ final class TomcatConnector implements ConnectorControl {
 
     private final Connector connector;
     private final ServerConfig config;
+    private final NodeTls nodeTls;
     private final Optional<SiteTls> site;
 
     /** {@code site} has the certificate of the site, if there is one. */
-    TomcatConnector(Connector connector, ServerConfig config, Optional<SiteTls> site) {
+    TomcatConnector(Connector connector, ServerConfig config, NodeTls nodeTls, Optional<SiteTls> site) {
+        this.nodeTls = nodeTls;
         this.connector = connector;
         this.config = config;
         this.site = site;
@@ -56,9 +58,20 @@ final class TomcatConnector implements ConnectorControl {
         X509Certificate[] chain = context.getCertificateChain(
                 Optional.ofNullable(certificate.getCertificateKeyAlias()).orElse(ALIAS));
         return Stream.concat(
-                        Arrays.stream(chain == null ? new X509Certificate[0] : chain),
-                        site.stream().flatMap(each -> each.chain().stream()))
+                        Arrays.stream(chain == null ? new X509Certificate[0] : chain)
+                                .filter(each -> !isEarlierCaVersion(each)),
+                        Stream.concat(
+                                site.stream().flatMap(each -> each.chain().stream()),
+                                nodeTls.shortNameCertificate().stream()))
                 .toList();
+    }
+
+    private boolean isEarlierCaVersion(X509Certificate certificate) {
+        return caVersions().indexOf(certificate) > 0;
+    }
+
+    List<X509Certificate> caVersions() {
+        return nodeTls.caVersions();
     }
 
     @Override
@@ -79,8 +92,10 @@ final class TomcatConnector implements ConnectorControl {
     @Override
     public void reloadTls() throws IOException {
         try {
-            TlsConnector.reload(
-                    connector, TlsFiles.of(config), config.settings().minimumTls());
+            TlsFiles files = TlsFiles.of(config);
+            if (!nodeTls.extend(files)) {
+                TlsConnector.reload(connector, files, config.settings().minimumTls());
+            }
             if (site.isPresent()) {
                 site.get().reload();
             }

@@ -59,7 +59,7 @@ public final class Wiring implements ServletContextListener {
                 .addMapping("/live/snapshot");
         context.addServlet("nodes", new NodeAddress(() -> console.view().nodes()))
                 .addMapping(NodeAddress.PATH);
-        context.addServlet("ca", new CaCertificateServlet(config.caCertificate()))
+        context.addServlet("ca", new CaCertificateServlet(config.caCertificate(), handover.connector()::caVersions))
                 .addMapping("/ca.pem");
         ApiWiring.add(context, console, login);
         new AdministrationWiring(context, console, handover).add();

@@ -39,6 +39,9 @@ public record SiteCertificate(PrivateKey key, List<X509Certificate> chain) {
     /** The name of the certificate for connections to an IP address. No host can have this name. */
     public static final String FOR_ADDRESSES = "address.invalid";
 
+    /** The file in a joined node's directory with the certificate and key for its short name. */
+    public static final String SHORT_NAME_FILE = "short-name.pem";
+
     private static final Integer DNS_NAME = 2;
     private static final Integer IP_ADDRESS = 7;
     private static final int MAX_BYTES = 1024 * 1024;

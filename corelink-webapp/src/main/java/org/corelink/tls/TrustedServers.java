@@ -83,6 +83,27 @@ public final class TrustedServers {
         }
     }
 
+    /** Trust in the authority in {@code pem}, which may come from anyone; empty unless it's a certificate with this fingerprint. */
+    public static Optional<SSLContext> ofDownload(byte[] pem, String sha256) throws IOException {
+        try {
+            X509Certificate ca = CaTrust.PemCertificate.parse(pem);
+            return HexFormat.of().formatHex(Sha256.of(ca.getEncoded())).equalsIgnoreCase(sha256.replace(":", ""))
+                    ? Optional.of(of(managers(List.of(ca))))
+                    : Optional.empty();
+        } catch (GeneralSecurityException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The server's chain has no certificate with the expected fingerprint. */
+    public static final class UnknownFingerprintException extends CertificateException {
+        private static final long serialVersionUID = 1L;
+
+        UnknownFingerprintException() {
+            super("the CA fingerprint doesn't match");
+        }
+    }
+
     private static final class PinnedAuthority extends ServerTrust {
         private final byte[] sha256;
 
@@ -104,7 +125,7 @@ public final class TrustedServers {
             } catch (IOException | GeneralSecurityException e) {
                 throw new CertificateException(e);
             }
-            throw new CertificateException("the CA fingerprint doesn't match");
+            throw new UnknownFingerprintException();
         }
     }
 }

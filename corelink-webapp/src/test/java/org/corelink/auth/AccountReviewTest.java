@@ -16,12 +16,8 @@ class AccountReviewTest {
             new SignedInSession("k", new UserPrincipal("anna", "f1"), Set.of(Role.VIEWER, Role.OPERATOR), "", 0, 0, 0);
 
     private static Optional<String> objection(PamAnswer answer) {
-        return AccountReview.objection(
-                OPERATOR.user(),
-                OPERATOR.roles(),
-                answer,
-                granted -> Role.of(granted.account().groups(), granted.roleGroupsExist()),
-                UnixAccount.FIRST_PERSON_UID);
+        Roles roles = granted -> Role.of(granted.account().groups(), granted.roleGroupsExist());
+        return AccountReview.objection(OPERATOR.user(), OPERATOR.roles(), AccessDecision.of(answer, roles), roles);
     }
 
     private static PamAnswer now(String fingerprint, String shell, String... groups) {

@@ -19,6 +19,7 @@ import org.corelink.auth.SignIn.SignInOutcome.Welcome;
 import org.corelink.auth.pam.AccountCheck;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
+import org.corelink.auth.pam.PasswordState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +55,12 @@ class LoginLinksTest {
 
     private void anna(String shell, boolean locked, String... groups) {
         answers.put(
-                "anna", new PamAnswer.Granted(new UnixAccount("anna", UID, shell, Set.of(groups)), true, "f", locked));
+                "anna",
+                new PamAnswer.Granted(
+                        new UnixAccount("anna", UID, shell, Set.of(groups)),
+                        true,
+                        "f",
+                        locked ? PasswordState.LOCKED : PasswordState.SET));
     }
 
     private LoginLinks.Result create(Requester requester) throws InterruptedException {
@@ -72,7 +78,7 @@ class LoginLinksTest {
     private String grant(Requester requester) throws InterruptedException {
         return switch (create(requester)) {
             case Created link -> link.user() + " " + link.role().roleName();
-            case Refused(LinkRefusal reason) -> reason.name();
+            case Refused(AccessRefusal reason) -> reason.name();
         };
     }
 

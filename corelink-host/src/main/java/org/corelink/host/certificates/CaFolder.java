@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.corelink.files.ErrorText;
@@ -84,6 +85,25 @@ final class CaFolder {
                     certificateFile(),
                     Pem.ofCertificates(authority.renew(ca, now).chain()));
         }
+    }
+
+    CaHistoryStore history() {
+        return new CaHistoryStore(folder, files);
+    }
+
+    /** Adds the present certificate to the history, with any earlier ones that a release without a history has left behind. */
+    void updateHistory(X509Certificate ca, NodeFolder node)
+            throws StoreException, IOException, GeneralSecurityException {
+        if (history().contains(ca)) {
+            return;
+        }
+        List<X509Certificate> versions = new ArrayList<>();
+        if (Files.exists(folder.resolve(FORMER))) {
+            versions.addAll(parse(folder.resolve(FORMER)));
+        }
+        versions.addAll(node.caCopies());
+        versions.add(ca);
+        history().add(ca, versions);
     }
 
     /** Replaces the certificate by another one for the same key. */

@@ -32,8 +32,20 @@ public record CertificateNames(String commonName, List<String> dnsNames, List<In
     public static CertificateNames of(HostNames host, NameConstraints constraints) {
         return new CertificateNames(
                 host.name(),
-                host.dnsNames().stream().filter(constraints::permits).toList(),
+                host.dnsNames().stream()
+                        .filter(HostNames::isCertifiable)
+                        .filter(constraints::permits)
+                        .toList(),
                 host.addresses().stream().filter(constraints::permits).toList());
+    }
+
+    /** The names that every version of the CA certificate permits. A single other name would invalidate a whole certificate. */
+    public CertificateNames withoutShortNames(X509Certificate ca) {
+        List<String> shortNames = NameConstraints.of(ca).shortNames();
+        return new CertificateNames(
+                commonName,
+                dnsNames.stream().filter(name -> !shortNames.contains(name)).toList(),
+                addresses);
     }
 
     CertificateNames withCommonName(String name) {

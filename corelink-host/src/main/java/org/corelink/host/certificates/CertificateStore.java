@@ -30,12 +30,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * ca/ca.crt, ca/ca.key          the CA; former.crt is its certificate before the last renewal
+ * ca/ca-history.crt             all versions of its certificate; each node has a copy
  * issued/<host>.crt             the certificates of nodes that have joined this CA
  * issued/<host>.keys            which keys of the cluster such a node has received last
  * hosts                         which folder in nodes/ and data/ belongs to which host
  * nodes/<host>/current          link to the folder with the newest node.crt, node.key and a copy of ca.crt;
  *                               also the file issuer after an enrolment at the CA of another node
  * nodes/<host>/ca-server        address of the CA that this node has joined
+ * nodes/<host>/short-name.pem   certificate and key for a joined node's short name
  * nodes/<host>/site.crt         with site.key: a certificate of another CA for browsers, for the container
  * nodes/<host>/gossip-keys      the keys of the cluster, with gossip-mode beside them
  * data/<host>                   identity, settings and state of the node
@@ -325,6 +327,7 @@ public final class CertificateStore {
         Optional<String> issuer = node.issuer();
         if (issuer.isPresent()) {
             requireNotRequested(requested, node, issuer.get());
+            node.rememberCaCopies(node.loadJoined().chain().getLast());
             return NodeCertificate.ofJoined(node, issuer.get(), host, now);
         }
         boolean caIsNew = !exists(caFolder.path());
@@ -336,10 +339,12 @@ public final class CertificateStore {
         CertificateNames names =
                 CertificateNames.of(host, caFolder.constraints(ca)).withCommonName(name);
         folder.createNodes();
+        caFolder.updateHistory(ca.certificate(), node);
         String reason = requested != null ? requested : node.reasonToIssue(ca, names, now);
         if (reason != null) {
             node.save(authority.issue(ca, names, now), now);
         }
+        node.history().copyFrom(caFolder.history());
         return new NodeCertificate(
                 node.certificate(),
                 node.key(),
@@ -348,6 +353,7 @@ public final class CertificateStore {
                 caIsNew,
                 reason,
                 names.missing(host),
+                List.of(),
                 caFolder.reminder(now));
     }
 

@@ -6,8 +6,11 @@ import java.security.KeyPair;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.corelink.host.certificates.CaCertificate.CaHash;
+import org.corelink.host.certificates.CertificateAuthority.Validity;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +93,25 @@ public final class Enrolment {
         });
     }
 
+    /**
+     * What a joining node needs for users with an earlier CA certificate: its certificate without the short name, if it has asked for one,
+     * followed by the CA's history. Call it after {@link #issue}.
+     */
+    public List<X509Certificate> issueSupplement(SigningRequest request) throws StoreException {
+        return store.locked(() -> {
+            Instant now = clock.instant();
+            KeyedCertificate ca = caFolder.load(now);
+            List<X509Certificate> supplement =
+                    new ArrayList<>(caFolder.history().versionsOf(ca.certificate()));
+            CertificateNames names = request.names().withoutShortNames(ca.certificate());
+            if (!names.equals(request.names())) {
+                supplement.addFirst(authority.certify(ca, names, request.key(), now));
+                issued.replace(names.commonName(), supplement.getFirst());
+            }
+            return supplement;
+        });
+    }
+
     private KeyedCertificate permitShortName(KeyedCertificate ca, CertificateNames requested, Instant now)
             throws StoreException, IOException, GeneralSecurityException {
         NameConstraints present = caFolder.constraints(ca);
@@ -100,6 +122,8 @@ public final class Enrolment {
         KeyedCertificate own = node.load(ca);
         KeyedCertificate reissued = authority.withConstraints(ca, wider);
         caFolder.replaceCertificate(reissued);
+        caFolder.updateHistory(reissued.certificate(), node);
+        node.history().copyFrom(caFolder.history());
         node.save(withCa(own, reissued.certificate()), now);
         return reissued;
     }
@@ -141,8 +165,62 @@ public final class Enrolment {
         store.locked(() -> {
             store.createNodes();
             node.saveJoined(issuer, pair, clock.instant());
+            node.finishJoin();
             return pair;
         });
+    }
+
+    /** Marks the files that are written until {@link #adopt} as those of a join, so that it can be repeated after an interruption. */
+    public void beginJoin(CaHash ca) throws StoreException {
+        store.locked(() -> {
+            store.createNodes();
+            node.beginJoin(ca);
+            return ca;
+        });
+    }
+
+    /** Whether a join of this CA was interrupted. */
+    public boolean isJoining(CaHash ca) throws StoreException {
+        return node.isJoining(ca);
+    }
+
+    /** Uses a certificate for clients that ask for this node's short name. Does nothing if it has no such name. */
+    public void adoptForShortName(KeyedCertificate pair) throws StoreException {
+        if (hasShortName(pair)) {
+            store.locked(() -> {
+                node.saveShortName(pair);
+                return pair;
+            });
+        }
+    }
+
+    private static boolean hasShortName(KeyedCertificate pair) {
+        return !NameConstraints.of(pair.chain().getLast())
+                .shortNamesIn(pair.certificate())
+                .isEmpty();
+    }
+
+    /** Whether the certificate for the short name is missing or expires soon. Its IP addresses don't matter. */
+    public boolean isShortNameDue(X509Certificate ca) throws StoreException {
+        return node.shortNameCertificate(ca)
+                .map(found -> Validity.isRenewalDue(
+                        found.getNotBefore().toInstant(), found.getNotAfter().toInstant(), clock.instant()))
+                .orElse(true);
+    }
+
+    /** Whether this node has received the CA's history up to this version. */
+    public boolean hasCaHistory(X509Certificate ca) throws StoreException {
+        return store.locked(() -> node.history().contains(ca));
+    }
+
+    /** Stores those of the received certificates that are versions of {@code ca}. */
+    public void addCaHistory(X509Certificate ca, List<X509Certificate> received) throws StoreException {
+        if (!received.isEmpty()) {
+            store.locked(() -> {
+                node.history().add(ca, received);
+                return received;
+            });
+        }
     }
 
     /**
@@ -214,7 +292,12 @@ public final class Enrolment {
             return pair.chain().getLast();
         }
 
+        /** The names for the default certificate. */
         public CertificateNames namesToRequest(HostNames self) {
+            return namesWithShortName(self).withoutShortNames(ca());
+        }
+
+        public CertificateNames namesWithShortName(HostNames self) {
             String name = CertificateValidation.nodeName(pair.certificate()).orElse(self.name());
             return RequestRules.permittedNames(
                     CertificateNames.of(self, NameConstraints.of(ca())).withCommonName(name));
@@ -222,7 +305,9 @@ public final class Enrolment {
 
         /** Why a new certificate is due; null if it is not. */
         public @Nullable String reasonToRenew(HostNames self, Instant now) {
-            return NodeFolder.reasonToIssue(pair.certificate(), namesToRequest(self), now);
+            return hasShortName(pair)
+                    ? "earlier copies of the CA certificate reject the previous one"
+                    : NodeFolder.reasonToIssue(pair.certificate(), namesToRequest(self), now);
         }
     }
 }

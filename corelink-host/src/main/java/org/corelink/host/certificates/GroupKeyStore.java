@@ -221,7 +221,14 @@ public final class GroupKeyStore {
     }
 
     private Sealing writeJoined(Keyring keyring, Mode received) throws StoreException, IOException {
-        Mode mode = load().filter(found -> found.mode() == Mode.SEALED).isPresent() ? Mode.SEALED : received;
+        // An interrupted join can leave the cluster's keys without a mode.
+        boolean isInterrupted = Files.exists(file())
+                && !Files.exists(StoredMode.beside(file()))
+                && readKeys().cluster() == keyring.cluster();
+        Mode mode = !isInterrupted
+                        && load().filter(found -> found.mode() == Mode.SEALED).isPresent()
+                ? Mode.SEALED
+                : received;
         write(keyring, mode);
         return new Sealing(keyring, mode, file(), false);
     }

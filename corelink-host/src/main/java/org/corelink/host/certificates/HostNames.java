@@ -74,6 +74,11 @@ public record HostNames(
         return LABELS.matcher(name.toLowerCase(Locale.ROOT)).matches();
     }
 
+    /** Whether a name may be in a certificate. If its last label is a number, Firefox rejects the whole certificate. */
+    static boolean isCertifiable(String name) {
+        return isDnsName(name) && !name.substring(name.lastIndexOf('.') + 1).matches("[0-9]+");
+    }
+
     /** The DNS names in lower case: those of this node, then {@code localhost}. */
     public List<String> dnsNames() {
         Set<String> names = new LinkedHashSet<>(ownDnsNames());

@@ -40,10 +40,13 @@ final class IssuedCertificates {
         write(name, List.of(certificate));
     }
 
-    void add(String name, X509Certificate certificate) throws StoreException, IOException, GeneralSecurityException {
+    /** Adds a certificate. The one that the node is using is never dropped to make room. */
+    void add(String name, X509Certificate certificate, X509Certificate inUse)
+            throws StoreException, IOException, GeneralSecurityException {
         write(
                 name,
-                Stream.concat(Stream.of(certificate), of(name).stream())
+                Stream.concat(Stream.of(certificate, inUse), of(name).stream())
+                        .distinct()
                         .limit(MAX_PER_NODE)
                         .toList());
     }

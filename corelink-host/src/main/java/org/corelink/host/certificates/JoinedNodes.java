@@ -66,6 +66,11 @@ public final class JoinedNodes {
         return found.orElseThrow(() -> invalid(name));
     }
 
+    /** All known versions of the CA certificate. */
+    public List<X509Certificate> caHistory(X509Certificate ca) throws StoreException {
+        return store.locked(() -> caFolder.history().versionsOf(ca));
+    }
+
     /**
      * Records that a node has received keys.
      *
@@ -132,7 +137,7 @@ public final class JoinedNodes {
             Instant now = clock.instant();
             KeyedCertificate ca = caFolder.load(now);
             X509Certificate certificate = authority.certify(ca, request.names(), request.key(), now);
-            issued.add(name, certificate);
+            issued.add(name, certificate, presented);
             return Optional.of(List.of(certificate, ca.certificate()));
         });
         return renewed.orElseThrow(() -> invalid(name));

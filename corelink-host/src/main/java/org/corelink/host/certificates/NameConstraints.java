@@ -25,7 +25,7 @@ import org.corelink.files.AddressRange;
  *
  * @param dnsNames permitted names in lower case; each includes its subdomains
  * @param networks permitted addresses
- * @param shortNames names of joined nodes, such as {@code ws2}. Their subdomains are excluded, because a node can be called {@code dev} or
+ * @param shortNames names of nodes, such as {@code ws2}. Their subdomains are excluded, because a node can be called {@code dev} or
  *     {@code com}
  */
 public record NameConstraints(List<String> dnsNames, List<AddressRange> networks, List<String> shortNames) {
@@ -73,7 +73,7 @@ public record NameConstraints(List<String> dnsNames, List<AddressRange> networks
         int length =
                 name.length() + shortNames.stream().mapToInt(String::length).sum();
         if (permits(name)
-                || !HostNames.isDnsName(name)
+                || !HostNames.isCertifiable(name)
                 || dnsNames.stream().anyMatch(domain -> domain.endsWith("." + name))
                 || length > MAX_SHORT_NAME_CHARS) {
             return this;
@@ -90,18 +90,30 @@ public record NameConstraints(List<String> dnsNames, List<AddressRange> networks
      */
     public static NameConstraints around(HostNames host) {
         Set<String> names = new LinkedHashSet<>(PRIVATE_NAMES);
-        if (host.domain() != null) {
+        if (host.domain() != null && HostNames.isCertifiable(host.domain())) {
             names.add(host.domain());
         }
         NameConstraints narrow = new NameConstraints(List.copyOf(names), PRIVATE_NETWORKS);
-        Stream.concat(host.ownDnsNames().stream(), host.otherNodes().stream())
-                .filter(name -> !narrow.permits(name))
-                .forEach(names::add);
+        Map<Boolean, List<String>> byDot = Stream.concat(host.ownDnsNames().stream(), host.otherNodes().stream())
+                .filter(name -> HostNames.isCertifiable(name) && !narrow.permits(name))
+                .collect(Collectors.partitioningBy(name -> name.contains(".")));
+        names.addAll(byDot.get(true));
         List<AddressRange> networks = new ArrayList<>(PRIVATE_NETWORKS);
         host.networks().stream()
                 .filter(network -> !narrow.permits(network.first()))
                 .forEach(networks::add);
-        return new NameConstraints(List.copyOf(names), networks);
+        NameConstraints constraints = new NameConstraints(List.copyOf(names), networks);
+        for (String name : byDot.get(false)) {
+            constraints = constraints.withShortNameOf(name);
+        }
+        return constraints;
+    }
+
+    /** The short names that a certificate has. */
+    List<String> shortNamesIn(X509Certificate certificate) {
+        return shortNames.stream()
+                .filter(CertificateNames.namesOf(certificate)::contains)
+                .toList();
     }
 
     /**

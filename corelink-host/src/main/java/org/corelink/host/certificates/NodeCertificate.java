@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param caIsNew whether the CA was created just now, so that no browser has it yet
  * @param reason why the certificate was issued just now; null if it existed before
  * @param uncovered names and addresses of the node that are not in the certificate
+ * @param shortNames those of the uncovered names that have their own certificate, which earlier copies of the CA certificate reject
  * @param reminder a task for the user; null if there is none
  */
 public record NodeCertificate(
@@ -31,9 +32,11 @@ public record NodeCertificate(
         boolean caIsNew,
         @Nullable String reason,
         List<String> uncovered,
+        List<String> shortNames,
         @Nullable String reminder) {
     public NodeCertificate {
         uncovered = List.copyOf(uncovered);
+        shortNames = List.copyOf(shortNames);
     }
 
     /** The certificate of a node that has joined the CA of {@code issuer}, so that only {@code issuer} can renew it. */
@@ -52,6 +55,9 @@ public record NodeCertificate(
                 false,
                 null,
                 List.copyOf(uncovered),
+                node.shortNameCertificate(ca)
+                        .map(NameConstraints.of(ca)::shortNamesIn)
+                        .orElse(List.of()),
                 reminder(pair.certificate(), ca, issuer, now));
     }
 

@@ -9,10 +9,12 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,9 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.corelink.files.ErrorText;
+import org.corelink.host.certificates.CaCertificate.CaHash;
 import org.corelink.host.certificates.CertificateAuthority.Validity;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
+import org.corelink.tls.CaTrust.PemCertificate;
+import org.corelink.tls.SiteCertificate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +54,10 @@ final class NodeFolder {
      */
     private static final String CA_SERVER = "ca-server";
 
+    /** Has the CA's hash while a join writes its files. */
+    private static final String JOINING = "joining";
+
+    private static final System.Logger LOG = System.getLogger(NodeFolder.class.getName());
     private static final String CURRENT = "current";
     private static final String ADVICE = "To create a new certificate, run: corelink regen-cert";
     private static final DateTimeFormatter STAMP =
@@ -119,8 +129,75 @@ final class NodeFolder {
      * Stores a pair that the CA of the node {@code issuer} has issued. The local CA remains, because browsers may trust
      * it.
      */
-    void saveJoined(String issuer, KeyedCertificate node, Instant now) throws IOException, GeneralSecurityException {
+    void saveJoined(String issuer, KeyedCertificate node, Instant now)
+            throws StoreException, IOException, GeneralSecurityException {
+        rememberCaCopies(node.chain().getLast());
         save(node, now, Map.of(ISSUER, URLEncoder.encode(issuer, StandardCharsets.UTF_8) + "\n"));
+    }
+
+    CaHistoryStore history() {
+        return new CaHistoryStore(folder, files);
+    }
+
+    /** Keeps a joined node's copies of earlier CA certificates. The present one is only added with the CA node's complete history. */
+    void rememberCaCopies(X509Certificate ca) throws StoreException, IOException, GeneralSecurityException {
+        history().add(ca, caCopies().stream().filter(copy -> !copy.equals(ca)).toList());
+    }
+
+    /** The CA certificates of the present and the previous pair. A damaged one must not prevent the pair's replacement. */
+    List<X509Certificate> caCopies() throws IOException {
+        List<X509Certificate> copies = new ArrayList<>();
+        for (Path pair : Files.isDirectory(folder) ? entries() : List.<Path>of()) {
+            try {
+                if (Files.isRegularFile(pair.resolve(CA))) {
+                    copies.add(PemCertificate.read(pair.resolve(CA)));
+                }
+            } catch (CertificateException e) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "Skipping the corrupt file {0}: {1}",
+                        pair.resolve(CA),
+                        ErrorText.of(e));
+            }
+        }
+        return copies;
+    }
+
+    /** Stores the certificate for a joined node's short name. It shares a file with its key, so both change together. */
+    void saveShortName(KeyedCertificate pair) throws IOException, GeneralSecurityException {
+        files.createFolder(folder);
+        files.update(
+                folder.resolve(SiteCertificate.SHORT_NAME_FILE),
+                Pem.ofCertificates(pair.chain()) + Pem.ofKey(pair.key()));
+    }
+
+    /** The certificate for the short name, if {@code ca} has issued one. */
+    Optional<X509Certificate> shortNameCertificate(X509Certificate ca) throws StoreException {
+        Path file = folder.resolve(SiteCertificate.SHORT_NAME_FILE);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(PemCertificate.parse(files.readSecret(file).getBytes(StandardCharsets.ISO_8859_1)))
+                    .filter(found -> found.getIssuerX500Principal().equals(ca.getSubjectX500Principal()));
+        } catch (CertificateException e) {
+            throw StoreException.unusable(
+                    file, "it's truncated or corrupt", "Delete it, and CoreLink will request a new one.", e);
+        }
+    }
+
+    void beginJoin(CaHash ca) throws IOException {
+        files.createFolder(folder);
+        files.replace(folder.resolve(JOINING), ca + "\n");
+    }
+
+    boolean isJoining(CaHash ca) throws StoreException {
+        Path file = folder.resolve(JOINING);
+        return Files.exists(file) && files.readPublic(file).strip().equals(ca.toString());
+    }
+
+    void finishJoin() throws IOException {
+        Files.deleteIfExists(folder.resolve(JOINING));
     }
 
     /** The node whose CA has issued the certificate; empty if it is the local CA, or there is no certificate. */

@@ -75,6 +75,10 @@ public record RequestRules(NameConstraints constraints, HostNames issuer, String
         require(
                 dnsName.equals(LOCALHOST) || !issuer.dnsNames().contains(dnsName),
                 "The name " + dnsName + " belongs to the inviting node.");
+        require(
+                constraints.permits(dnsName) || HostNames.isCertifiable(dnsName),
+                "The numeric name " + dnsName
+                        + " would make Firefox reject the CA. Upgrade CoreLink on that node, and try again.");
         require(constraints.permits(dnsName), "The CA isn't allowed to sign for the name " + dnsName + ".");
     }
 

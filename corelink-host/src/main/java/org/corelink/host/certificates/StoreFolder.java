@@ -3,6 +3,7 @@ package org.corelink.host.certificates;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
@@ -63,7 +64,9 @@ final class StoreFolder {
                 return work.run();
             }
         } catch (IOException e) {
-            String next = "Free up disk space, fix the permissions, or choose another directory with --data DIR.";
+            String next = e instanceof AccessDeniedException
+                    ? "Run the command with sudo, fix the permissions, or choose another directory with --data DIR."
+                    : "Free up disk space, fix the permissions, or choose another directory with --data DIR.";
             throw StoreException.unusable(path, "a write failed (" + FileErrors.describe(e) + ")", next, e);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the certificate of this node cannot be encoded", e);

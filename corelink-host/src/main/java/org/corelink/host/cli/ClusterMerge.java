@@ -28,6 +28,7 @@ final class ClusterMerge {
         HostNames names = context.localNames();
         if (store.groupKeys(names).load().isEmpty()
                 || merge
+                || store.enrolment(names).isJoining(inviter)
                 || store.ca(names)
                         .filter(ca -> inviter.matches(ca.certificate()))
                         .isPresent()) {

@@ -54,8 +54,15 @@ final class ConsoleAddresses {
             terminal.printError(certificate.reminder());
         }
         site.ifPresent(own -> reportProblems(own, names, now));
-        if (!uncovered.isEmpty()) {
-            terminal.printError("The certificate doesn't cover " + String.join(", ", uncovered)
+        certificate.shortNames().stream()
+                .filter(uncovered::contains)
+                .forEach(name -> terminal.print(
+                        "The name " + name + " also works, with a CA certificate downloaded after this node joined."));
+        List<String> invalid = uncovered.stream()
+                .filter(name -> !certificate.shortNames().contains(name))
+                .toList();
+        if (!invalid.isEmpty()) {
+            terminal.printError("The certificate doesn't cover " + String.join(", ", invalid)
                     + ". Browsers will show a warning there, so use one of the URLs above.");
         }
     }

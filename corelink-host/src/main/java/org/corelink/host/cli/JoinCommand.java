@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 /** {@code corelink join}: joins the sealed cluster of the inviting node. */
 @Command(
         description = "Paste the command from 'corelink invite' or from Admin > Nodes on the CA node. The token is read"
-                + " from standard input. If the connection fails, run the same command again.",
+                + " from standard input. If it fails or is interrupted, run the same command again.",
         footer = "echo TOKEN | corelink join 10.0.0.5 --ca-hash sha256:HASH")
 final class JoinCommand extends HostCommand {
     @Parameters(
@@ -79,15 +79,16 @@ final class JoinCommand extends HostCommand {
         Enrolment enrolment = store.enrolment(names);
         JoinClient.Joined joined = new JoinClient(server, Objects.requireNonNull(caHash), host.clock())
                 .join(token.get(), names, enrolment.newKeys(), received -> {
+                    enrolment.beginJoin(CaHash.of(received.pair().chain().getLast()));
                     merge.adopt(context, received.keyring(), received.mode());
-                    enrolment.adopt(received.inviter(), received.pair());
                     enrolment.saveCaServer(ca.toString());
+                    received.saveCertificates(enrolment);
                 });
         terminal.print("Joined " + joined.inviter() + "'s cluster as " + names.name() + ".");
         SealCommand.print(keys.require(), context);
         terminal.print("This node's certificate is now signed by " + joined.inviter()
-                + "'s CA. Once all nodes have joined, install the CA certificate in your browsers, even if they have an"
-                + " earlier copy: corelink get-ca");
+                + "'s CA. Browsers that already trust that CA can open this node by its IP address. For other"
+                + " browsers, or to use the node's short name, install the current CA certificate: corelink get-ca");
         terminal.print("Keys and certificates renew automatically from " + ca
                 + (context.ownContainer().isPresent()
                         ? " while CoreLink is running on both nodes."

@@ -97,12 +97,13 @@ public final class InviteServer implements AutoCloseable {
     }
 
     private void handle(SSLSocket socket) throws IOException {
-        socket.setHandshakeApplicationProtocolSelector(
-                (_, offered) -> offered.contains(JoinMessages.CONFIRMING) ? JoinMessages.CONFIRMING : "");
+        Tls.acceptProtocols(socket, JoinMessages.WITH_SUPPLEMENT, JoinMessages.CONFIRMING);
         Tls.handshake(socket);
         try {
-            JoinService.Connection connection =
-                    new JoinService.Connection(socket.getInetAddress(), Tls.binding(socket));
+            JoinService.Connection connection = new JoinService.Connection(
+                    socket.getInetAddress(),
+                    Tls.binding(socket),
+                    JoinMessages.WITH_SUPPLEMENT.equals(socket.getApplicationProtocol()));
             JoinService.Admitted admitted = service.admit(Tls.receive(socket), connection, clock.instant());
             String address = connection.address().getHostAddress();
             boolean isComplete = deliver(socket, admitted);
@@ -123,7 +124,10 @@ public final class InviteServer implements AutoCloseable {
     private static boolean deliver(SSLSocket socket, JoinService.Admitted admitted) {
         try {
             Tls.send(socket, admitted.response().toArray());
-            if (JoinMessages.CONFIRMING.equals(socket.getApplicationProtocol())) {
+            if (JoinMessages.WITH_SUPPLEMENT.equals(socket.getApplicationProtocol())) {
+                Tls.sendCertificates(socket, admitted.supplement());
+            }
+            if (!socket.getApplicationProtocol().isEmpty()) {
                 var _ = Tls.receive(socket);
             } else {
                 TlsListener.finish(socket);

@@ -68,7 +68,8 @@ public final class InviteSession implements AutoCloseable {
                 new Invitation(token, terms.uses(), end),
                 enrolment.rules(names),
                 () -> cluster(keys.require(), first),
-                enrolment::issue);
+                enrolment::issue,
+                enrolment::issueSupplement);
         server = InviteServer.open(terms.port(), identity, service, clock, rejections);
     }
 

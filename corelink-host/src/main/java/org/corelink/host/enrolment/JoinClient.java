@@ -12,6 +12,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.corelink.files.ErrorText;
@@ -21,9 +22,11 @@ import org.corelink.host.certificates.CaCertificate.CaHash;
 import org.corelink.host.certificates.CertificateNames;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.CertificateValidation;
+import org.corelink.host.certificates.Enrolment;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.certificates.KeyedCertificate;
 import org.corelink.host.certificates.NameConstraints;
+import org.corelink.host.certificates.Pem;
 import org.corelink.host.certificates.RequestRules;
 import org.corelink.host.certificates.RequestRules.RejectedException;
 import org.corelink.host.certificates.SigningRequest;
@@ -60,11 +63,26 @@ public final class JoinClient {
      * The result of a join.
      *
      * @param inviter name of the inviting node
-     * @param pair key and certificate of this node
+     * @param pair key and default certificate of this node
+     * @param withShortName the pair that also has the node's short name. It's the same pair if the CA has issued only one
+     * @param caHistory versions of the CA certificate; not validated
      * @param keyring the cluster and its keys
      * @param mode formats of gossip for this node
      */
-    public record Joined(String inviter, KeyedCertificate pair, Keyring keyring, Mode mode) {}
+    public record Joined(
+            String inviter,
+            KeyedCertificate pair,
+            KeyedCertificate withShortName,
+            List<X509Certificate> caHistory,
+            Keyring keyring,
+            Mode mode) {
+        /** Stores the certificates. The default one comes last, because it completes the join. */
+        public void saveCertificates(Enrolment enrolment) throws StoreException {
+            enrolment.adoptForShortName(withShortName);
+            enrolment.addCaHistory(pair.chain().getLast(), caHistory);
+            enrolment.adopt(inviter, pair);
+        }
+    }
 
     /** Stores the result of a join. */
     public interface Storage {
@@ -83,7 +101,7 @@ public final class JoinClient {
                 SSLSocket socket = connect();
                 Tls.Deadline _ = Tls.closeAtDeadline(socket, timer)) {
             Tls.handshake(socket);
-            boolean isConfirming = JoinMessages.CONFIRMING.equals(socket.getApplicationProtocol());
+            boolean isConfirming = !socket.getApplicationProtocol().isEmpty();
             Joined joined = exchange(socket, token, self, keys, isConfirming);
             save(storage, joined);
             finish(socket, isConfirming);
@@ -135,7 +153,7 @@ public final class JoinClient {
         SSLParameters parameters = socket.getSSLParameters();
         // Each joined node has a certificate of this CA. The address identifies the inviting node.
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        parameters.setApplicationProtocols(new String[] {JoinMessages.CONFIRMING});
+        parameters.setApplicationProtocols(new String[] {JoinMessages.WITH_SUPPLEMENT, JoinMessages.CONFIRMING});
         socket.setSSLParameters(parameters);
         return socket;
     }
@@ -154,7 +172,16 @@ public final class JoinClient {
         Invitation.requireSameTime(now, response.clock());
         KeyedCertificate pair =
                 CertificateValidation.readIssued(response.chain().toArray(), ca, keys, names, now);
-        return new Joined(response.inviter(), pair, response.keyring(), response.mode());
+        List<X509Certificate> supplement = JoinMessages.WITH_SUPPLEMENT.equals(socket.getApplicationProtocol())
+                ? Tls.receiveCertificates(socket)
+                : List.of();
+        X509Certificate newestCa = pair.chain().getLast();
+        CertificateNames defaultNames = names.withoutShortNames(newestCa);
+        KeyedCertificate defaultPair = supplement.isEmpty() || defaultNames.equals(names)
+                ? pair
+                : CertificateValidation.readIssued(
+                        Pem.encode(List.of(supplement.removeFirst(), newestCa)), ca, keys, defaultNames, now);
+        return new Joined(response.inviter(), defaultPair, pair, supplement, response.keyring(), response.mode());
     }
 
     private JoinException explain(Exception e) {

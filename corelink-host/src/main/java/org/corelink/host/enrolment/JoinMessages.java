@@ -24,6 +24,9 @@ final class JoinMessages {
      */
     static final String CONFIRMING = "corelink-join/2";
 
+    /** Like {@link #CONFIRMING}, but the response is followed by the certificates of {@code Enrolment.issueSupplement}. */
+    static final String WITH_SUPPLEMENT = "corelink-join/3";
+
     private JoinMessages() {}
 
     /**

@@ -21,12 +21,15 @@ public final class JoinService {
     private final RequestRules rules;
     private final ClusterSource clusters;
     private final Issuer issuer;
+    private final Issuer supplements;
 
-    public JoinService(Invitation invitation, RequestRules rules, ClusterSource clusters, Issuer issuer) {
+    public JoinService(
+            Invitation invitation, RequestRules rules, ClusterSource clusters, Issuer issuer, Issuer supplements) {
         this.invitation = invitation;
         this.rules = rules;
         this.clusters = clusters;
         this.issuer = issuer;
+        this.supplements = supplements;
     }
 
     /**
@@ -49,9 +52,8 @@ public final class JoinService {
 
     public interface Issuer {
         /**
-         * Issues a certificate.
+         * Issues the certificates for a joining node.
          *
-         * @return the certificate and that of the CA
          * @throws StoreException if the CA cannot be used
          */
         List<X509Certificate> issue(SigningRequest request) throws StoreException;
@@ -62,8 +64,9 @@ public final class JoinService {
      *
      * @param address address of the node
      * @param binding value that is unique for the TLS connection, and that both ends know
+     * @param wantsSupplement whether {@link JoinMessages#WITH_SUPPLEMENT} was negotiated
      */
-    record Connection(InetAddress address, Bytes binding) {}
+    record Connection(InetAddress address, Bytes binding, boolean wantsSupplement) {}
 
     /**
      * A node that was admitted.
@@ -71,7 +74,7 @@ public final class JoinService {
      * @param name name of the node
      * @param response message for the node
      */
-    record Admitted(String name, Bytes response) {}
+    record Admitted(String name, Bytes response, List<X509Certificate> supplement) {}
 
     boolean isExpired(Instant now) {
         return invitation.isExpired(now);
@@ -96,7 +99,10 @@ public final class JoinService {
         try {
             Bytes chain = Bytes.of(Pem.encode(issuer.issue(signing)));
             JoinResponse response = new JoinResponse(now, rules.issuerName(), chain, cluster.keyring(), cluster.mode());
-            return new Admitted(name, Bytes.of(response.encode(invitation.token(), binding)));
+            return new Admitted(
+                    name,
+                    Bytes.of(response.encode(invitation.token(), binding)),
+                    connection.wantsSupplement() ? supplements.issue(signing) : List.of());
         } catch (StoreException | RuntimeException e) {
             invitation.finish(name, false);
             throw e;

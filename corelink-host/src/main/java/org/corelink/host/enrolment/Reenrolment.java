@@ -10,6 +10,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.corelink.gossip.Keyring;
+import org.corelink.host.certificates.CertificateNames;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.Enrolment;
@@ -65,17 +66,24 @@ public final class Reenrolment {
     private Renewed renew(HostNames self, @Nullable String requested, Enrolment enrolment, CaMembership membership)
             throws StoreException, JoinException {
         // In a separate request, because the node needs the keys even if the CA rejects its certificate request.
-        CaResponse response = keys(self, membership);
+        CaResponse response = keys(self, membership, requested != null || !enrolment.hasCaHistory(membership.ca()));
         Keyring keyring = response.fetched().keyring();
         boolean hasNewKeys = store.groupKeys(self).update(keyring);
         enrolment.recordCaResponse(response.server().toString());
         String reason = requested != null ? requested : membership.reasonToRenew(self, clock.instant());
+        RenewalClient client = new RenewalClient(response.server(), membership, clock);
         if (reason != null) {
-            enrolment.adopt(
-                    membership.issuer(),
-                    new RenewalClient(response.server(), membership, clock).renew(self, enrolment.newKeys()));
+            // An earlier release may have put the short name into the default certificate.
+            enrolment.adoptForShortName(membership.pair());
+            enrolment.adopt(membership.issuer(), client.renew(self, enrolment.newKeys()));
         } else if (!response.fetched().ca().equals(membership.ca())) {
             enrolment.updateCaCertificate(response.fetched().ca());
+        }
+        enrolment.addCaHistory(membership.ca(), response.fetched().caHistory());
+        CertificateNames allNames = membership.namesWithShortName(self);
+        if (!allNames.equals(membership.namesToRequest(self))
+                && (requested != null || enrolment.isShortNameDue(membership.ca()))) {
+            enrolment.adoptForShortName(client.request(allNames, enrolment.newKeys()));
         }
         return new Renewed(
                 membership.issuer(),
@@ -112,12 +120,13 @@ public final class Reenrolment {
     private record CaResponse(Endpoint server, boolean isNewAddress, RenewalClient.Fetched fetched) {}
 
     /** Fetches the keys at the stored address of the CA, or else where the CA is found. */
-    private CaResponse keys(HostNames self, CaMembership membership) throws StoreException, JoinException {
+    private CaResponse keys(HostNames self, CaMembership membership, boolean withCaHistory)
+            throws StoreException, JoinException {
         Optional<Endpoint> known = membership.caServer().flatMap(text -> Endpoint.parse(text, Endpoint.CA_PORT));
         JoinException failure;
         try {
             Endpoint server = known.orElseThrow(() -> JoinException.unknownAddress(membership.issuer()));
-            return new CaResponse(server, false, new RenewalClient(server, membership, clock).fetch());
+            return new CaResponse(server, false, new RenewalClient(server, membership, clock).fetch(withCaHistory));
         } catch (JoinException e) {
             if (e.isRejection()) {
                 throw e;
@@ -130,6 +139,6 @@ public final class Reenrolment {
         List<Endpoint> candidates = CaSearch.candidates(
                 store.seenNodes(self).nodes(), membership.issuer(), known, ports, ThreadLocalRandom.current());
         Endpoint found = new CaSearch(membership, clock).find(candidates).orElseThrow(() -> failure);
-        return new CaResponse(found, true, new RenewalClient(found, membership, clock).fetch());
+        return new CaResponse(found, true, new RenewalClient(found, membership, clock).fetch(withCaHistory));
     }
 }

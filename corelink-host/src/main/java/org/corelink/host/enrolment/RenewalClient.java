@@ -7,8 +7,10 @@ import java.security.KeyPair;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import org.corelink.files.ErrorText;
 import org.corelink.gossip.Keyring;
@@ -45,16 +47,21 @@ public final class RenewalClient {
      * @throws JoinException if the request fails, with the cause and the next step
      */
     public Keyring keys() throws JoinException {
-        return fetch().keyring();
+        return fetch(false).keyring();
     }
 
-    /** The present keys of the cluster, and the present certificate of its CA. */
-    record Fetched(Keyring keyring, X509Certificate ca) {}
+    /** The cluster's present keys and CA certificate. The CA's history is empty unless it was requested and the CA node keeps one. */
+    record Fetched(Keyring keyring, X509Certificate ca, List<X509Certificate> caHistory) {}
 
-    Fetched fetch() throws JoinException {
-        return connected(socket -> {
+    Fetched fetch(boolean withCaHistory) throws JoinException {
+        return connected(withCaHistory, socket -> {
             Certificate[] chain = socket.getSession().getPeerCertificates();
-            return new Fetched(send(socket, Optional.empty()).keyring(), (X509Certificate) chain[chain.length - 1]);
+            Keyring keyring = send(socket, Optional.empty()).keyring();
+            boolean hasHistory = RenewalMessages.WITH_CA_HISTORY.equals(socket.getApplicationProtocol());
+            return new Fetched(
+                    keyring,
+                    (X509Certificate) chain[chain.length - 1],
+                    hasHistory ? Tls.receiveCertificates(socket) : List.of());
         });
     }
 
@@ -66,8 +73,11 @@ public final class RenewalClient {
      * @throws JoinException if the request fails, with the cause and the next step
      */
     public KeyedCertificate renew(HostNames self, KeyPair keys) throws JoinException {
-        CertificateNames names = membership.namesToRequest(self);
-        return connected(socket -> {
+        return request(membership.namesToRequest(self), keys);
+    }
+
+    KeyedCertificate request(CertificateNames names, KeyPair keys) throws JoinException {
+        return connected(false, socket -> {
             RenewalResponse response = send(socket, Optional.of(Bytes.of(SigningRequest.encode(names, keys))));
             byte[] chain = response.chain()
                     .orElseThrow(() -> new RejectedException("The response has no certificate."))
@@ -82,17 +92,22 @@ public final class RenewalClient {
      * @throws JoinException if it does not
      */
     public void ping() throws JoinException {
-        connected(_ -> true);
+        connected(false, _ -> true);
     }
 
     private interface Exchange<T> {
         T run(SSLSocket socket) throws IOException, RejectedException;
     }
 
-    private <T> T connected(Exchange<T> exchange) throws JoinException {
+    private <T> T connected(boolean withCaHistory, Exchange<T> exchange) throws JoinException {
         try (TaskThread timer = new TaskThread("renewal-deadline");
                 SSLSocket socket = connect();
                 Tls.Deadline _ = Tls.closeAtDeadline(socket, timer)) {
+            if (withCaHistory) {
+                SSLParameters parameters = socket.getSSLParameters();
+                parameters.setApplicationProtocols(new String[] {RenewalMessages.WITH_CA_HISTORY});
+                socket.setSSLParameters(parameters);
+            }
             Tls.handshake(socket);
             return exchange.run(socket);
         } catch (RejectedException e) {

@@ -15,6 +15,9 @@ import org.corelink.host.enrolment.MessageFields.Rejection;
  * in the TLS handshake.
  */
 final class RenewalMessages {
+    /** Negotiated by ALPN. With it, the response is followed by all versions of the CA certificate. */
+    static final String WITH_CA_HISTORY = "corelink-renew/2";
+
     private RenewalMessages() {}
 
     /**

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
+import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.corelink.gossip.Keyring;
@@ -93,6 +94,7 @@ public final class RenewalServer implements AutoCloseable {
 
     private void handle(SSLSocket socket) throws IOException {
         socket.setNeedClientAuth(true);
+        Tls.acceptProtocols(socket, RenewalMessages.WITH_CA_HISTORY);
         Tls.handshake(socket);
         ActiveIdentity current = active;
         try {
@@ -108,6 +110,9 @@ public final class RenewalServer implements AutoCloseable {
             RenewalResponse response =
                     service.respond(request, client, current.identity().rules(), ca, now);
             Tls.send(socket, response.encode());
+            if (RenewalMessages.WITH_CA_HISTORY.equals(socket.getApplicationProtocol())) {
+                Tls.sendCertificates(socket, caHistory(ca, client));
+            }
             // Returns as soon as the node has read the response and closed the connection.
             TlsListener.finish(socket);
             recordDelivery(presented, response.keyring());
@@ -120,6 +125,16 @@ public final class RenewalServer implements AutoCloseable {
         } catch (StoreException e) {
             rejections.onRejection(socket.getInetAddress().getHostAddress(), String.valueOf(e.getMessage()));
             reject(socket, "The CA node can't use its key files. Check its log.");
+        }
+    }
+
+    /** An unreadable history must not keep nodes from getting their keys. */
+    private List<X509Certificate> caHistory(X509Certificate ca, RenewalService.Client client) {
+        try {
+            return joinedNodes.caHistory(ca);
+        } catch (StoreException e) {
+            rejections.onRejection(client.address().getHostAddress(), String.valueOf(e.getMessage()));
+            return List.of();
         }
     }
 

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Optional;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.Keyring;
@@ -28,9 +29,9 @@ final class RenewalService {
     static final int BURST = 6;
 
     private final JoinedNodes joinedNodes;
-    /** At most 12 certificates for a node within any hour: enough for changing addresses, and a limit for a faulty node. */
+    /** At most 12 certificates of each kind per node and hour: enough for changing addresses, and a limit for a faulty node. */
     private final RateLimiter<String> limiter =
-            new RateLimiter<>(BURST, Duration.ofMinutes(10), GossipConfig.DEFAULT_MAX_MEMBERS);
+            new RateLimiter<>(BURST, Duration.ofMinutes(10), 2 * GossipConfig.DEFAULT_MAX_MEMBERS);
 
     RenewalService(JoinedNodes joinedNodes) {
         this.joinedNodes = joinedNodes;
@@ -80,7 +81,9 @@ final class RenewalService {
             throw new RejectedException("The certificate belongs to " + name + ", not to " + requested + ".");
         }
         rules.check(signing.names(), client.address());
-        if (!limiter.admits(name, now.nanos())) {
+        boolean hasShortName = !Collections.disjoint(
+                signing.names().dnsNames(), rules.constraints().shortNames());
+        if (!limiter.admits(name + " " + hasShortName, now.nanos())) {
             throw new RejectedException(name
                     + " has requested too many certificates and can get another in 10 minutes. Check its log"
                     + " to see why.");

@@ -9,20 +9,27 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509TrustManager;
 import org.corelink.host.certificates.KeyedCertificate;
+import org.corelink.host.certificates.Pem;
 import org.corelink.host.enrolment.MessageFields.Bytes;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.tls.CaTrust.PemCertificate;
 import org.jspecify.annotations.Nullable;
 
-/** A connection of TLS 1.3 with one message in each direction. */
+/** A connection of TLS 1.3 for one request and its response. */
 @Impure
 final class Tls {
     static final Duration DEADLINE = Duration.ofSeconds(10);
@@ -128,6 +135,33 @@ final class Tls {
             // Java gives no reason.
             throw (EOFException) new EOFException("connection closed by peer").initCause(e);
         }
+    }
+
+    /** Sends each certificate as a message, and then an empty message. */
+    static void sendCertificates(SSLSocket socket, List<X509Certificate> certificates) throws IOException {
+        for (X509Certificate certificate : certificates) {
+            send(socket, Pem.encode(List.of(certificate)));
+        }
+        send(socket, new byte[0]);
+    }
+
+    /** Receives what {@link #sendCertificates} sends. The certificates aren't validated. */
+    static List<X509Certificate> receiveCertificates(SSLSocket socket) throws IOException {
+        List<X509Certificate> certificates = new ArrayList<>();
+        try {
+            for (byte[] message = receive(socket); message.length > 0; message = receive(socket)) {
+                certificates.add(PemCertificate.parse(message));
+            }
+        } catch (CertificateException e) {
+            throw new IOException("a received certificate is corrupt", e);
+        }
+        return certificates;
+    }
+
+    /** Lets a server negotiate the first of these protocols that the client offers, or none. */
+    static void acceptProtocols(SSLSocket socket, String... protocols) {
+        socket.setHandshakeApplicationProtocolSelector((_, offered) ->
+                Stream.of(protocols).filter(offered::contains).findFirst().orElse(""));
     }
 
     /** The other end announces a message that is longer than any valid one. */

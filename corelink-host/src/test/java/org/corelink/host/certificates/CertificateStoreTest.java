@@ -50,7 +50,7 @@ class CertificateStoreTest {
         store().ensure(Hosts.ALPHA);
         try (Stream<Path> files = Files.walk(folder())) {
             assertThat(files.filter(Files::isRegularFile).filter(file -> !file.endsWith(".lock")))
-                    .hasSize(5)
+                    .hasSize(7)
                     .allSatisfy(file -> assertThat(permissions(file)).isEqualTo("rw-------"));
         }
         assertThat(permissions(folder().resolve("ca"))).isEqualTo("rwx------");
@@ -73,7 +73,7 @@ class CertificateStoreTest {
             storeAfter(Duration.ofSeconds(i)).reissue(Hosts.ALPHA);
         }
         try (Stream<Path> entries = Files.list(folder().resolve("nodes").resolve("alpha"))) {
-            assertThat(entries).hasSize(3).anyMatch(Files::isSymbolicLink);
+            assertThat(entries).filteredOn(Files::isDirectory).hasSize(3).anyMatch(Files::isSymbolicLink);
         }
     }
 

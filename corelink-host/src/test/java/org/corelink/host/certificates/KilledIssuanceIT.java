@@ -43,7 +43,8 @@ class KilledIssuanceIT {
         assertThat(store.reissue(Hosts.ALPHA).caIsNew()).isFalse();
         assertThat(folder.resolve("nodes").resolve("alpha").toFile().list())
                 .as("remains are cleared away")
-                .hasSize(3);
+                .contains("current", "ca-history.crt")
+                .hasSize(4);
     }
 
     private static void killWhileIssuing(Path folder, Random dice) throws Exception {

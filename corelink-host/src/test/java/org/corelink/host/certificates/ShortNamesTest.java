@@ -67,10 +67,38 @@ class ShortNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ws1", "WS1.lan", "local", "arpa", "gpu_2", "my node", ".hidden"})
+    @ValueSource(strings = {"ws1", "WS1.lan", "local", "arpa", "gpu_2", "my node", "4090", "10.0.0.5", ".hidden"})
     void nameThatIsPermittedInvalidOrAboveAPermittedDomainChangesNothing(String name) {
         NameConstraints constraints = NameConstraints.around(WS1);
         assertThat(constraints.withShortNameOf(name)).isEqualTo(constraints);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ai", "AI", "ai.lab.example"})
+    void namesGivenAtCreationOpenNothingBelowThem(String name) {
+        HostNames host = new HostNames(
+                name, null, null, List.of(), HostNames.HostId.UNKNOWN, List.of("cloud", "4090", "rack.7"));
+        NameConstraints constraints = NameConstraints.of(
+                authority.create(name, NameConstraints.around(host), NOW).certificate());
+        assertThat(List.of("ai", "cloud", "4090.local")).allMatch(constraints::permits);
+        assertThat(List.of("example.ai", "example.cloud", "4090", "rack.7")).noneMatch(constraints::permits);
+    }
+
+    @Test
+    void historyHasEveryVersionAndTakesNoForeignOne() throws Exception {
+        X509Certificate first = store("ws1").ensure(WS1).ca().certificate();
+        KeyedCertificate pair = join(WS2);
+        X509Certificate third = join(host("ws3", "10.1.2.3")).chain().getLast();
+        assertThat(store("ws1").joinedNodes(WS1).caHistory(third))
+                .containsExactly(first, pair.chain().getLast(), third);
+
+        Enrolment ws2 = store("ws2").enrolment(WS2);
+        ws2.adopt("ws1", pair);
+        X509Certificate foreign =
+                authority.create("ws1", NameConstraints.around(WS1), NOW).certificate();
+        ws2.addCaHistory(third, List.of(foreign, first));
+        assertThat(ws2.hasCaHistory(first)).isTrue();
+        assertThat(ws2.hasCaHistory(foreign)).isFalse();
     }
 
     @Test

@@ -38,7 +38,15 @@ class ConsoleAddressesTest {
     private RecordingTerminal print(Optional<SiteCertificate> site) {
         CaCertificate known = new CaCertificate(Path.of("ca.crt"), ca.certificate());
         NodeCertificate certificate = new NodeCertificate(
-                Path.of("node.crt"), Path.of("node.key"), Path.of("current"), known, false, null, List.of("ws2"), null);
+                Path.of("node.crt"),
+                Path.of("node.key"),
+                Path.of("current"),
+                known,
+                false,
+                null,
+                List.of("ws2"),
+                List.of(),
+                null);
         RecordingTerminal terminal = new RecordingTerminal();
         BrowserAccess access =
                 ConsoleSettings.fromEnvironment(new Variables(Map.of())).access();

@@ -1,7 +1,6 @@
 package org.corelink.host.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.corelink.testing.ExpectedFailure.expectFailure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -31,7 +30,6 @@ class RecordedReleasesIT {
     private static final String ALPHA = "10.78.0.11";
     private static final String BETA = "10.78.0.12";
     private static final String SAVED_CA = "ca-before-join.pem";
-    private static final String CHANGED_CA = "each join changes the CA certificate";
 
     /** Last lines of answers. */
     private static final String OK = "\n200\n0";
@@ -95,8 +93,7 @@ class RecordedReleasesIT {
             String[] trust = {"--no-insecure", "--cacert", "/tmp/ca.pem"};
             assertThat(alpha.ask(ALPHA, "/healthz", trust)).endsWith(OK);
             assertThat(alpha.ask(BETA, "/healthz")).endsWith(OK);
-            String joined = alpha.ask(BETA, "/healthz", trust);
-            expectFailure(CHANGED_CA, () -> assertThat(joined).endsWith(OK));
+            alpha.await("trusted beta", () -> alpha.ask(BETA, "/healthz", trust).endsWith(OK));
         }
     }
 
@@ -120,9 +117,7 @@ class RecordedReleasesIT {
                     () -> site(gamma, "before").has("nodeCount")
                             || site(gamma, "before").has("reason"));
             JsonNode before = site(gamma, "before");
-            expectFailure(
-                    CHANGED_CA,
-                    () -> assertThat(before.has("nodeCount")).as("%s", before).isTrue());
+            assertThat(before.has("nodeCount")).as("%s", before).isTrue();
         }
     }
 

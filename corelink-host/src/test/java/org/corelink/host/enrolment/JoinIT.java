@@ -106,7 +106,7 @@ class JoinIT {
     void shortNameIsValidForOpenssl() throws Exception {
         Path chain = Files.write(
                 folder.resolve("node.crt"),
-                Pem.encode(join(server.port()).pair().chain()));
+                Pem.encode(join(server.port()).withShortName().chain()));
         String time = Long.toString(TwoNodes.NOW.getEpochSecond());
         String ca = folder.resolve("store/ca/ca.crt").toString();
         assertThat(openssl("verify", "-attime", time, "-verify_hostname", "beta", "-CAfile", ca, "" + chain))

@@ -152,7 +152,7 @@ class JoinServiceTest {
         CertificateNames names = new CertificateNames(name, List.of("localhost"), List.of(from));
         return reception.admit(
                 nodes.request(names, TwoNodes.NOW, nodes.token, BINDING),
-                new JoinService.Connection(from, Bytes.of(BINDING)),
+                new JoinService.Connection(from, Bytes.of(BINDING), false),
                 TwoNodes.NOW);
     }
 
@@ -282,7 +282,7 @@ class JoinServiceTest {
 
     private JoinService.Admitted admit(byte[] request, Instant now) throws Exception {
         return reception.admit(
-                request, new JoinService.Connection(InetAddress.ofLiteral("10.1.2.4"), Bytes.of(BINDING)), now);
+                request, new JoinService.Connection(InetAddress.ofLiteral("10.1.2.4"), Bytes.of(BINDING), false), now);
     }
 
     private void refused(byte[] request, Instant now, String... words) {

@@ -89,7 +89,8 @@ final class TwoNodes {
                 invitation,
                 enrolment.rules(ALPHA),
                 () -> new JoinService.Cluster(sealing.keyring(), sealing.mode()),
-                enrolment::issue);
+                enrolment::issue,
+                enrolment::issueSupplement);
     }
 
     CertificateNames profile() throws StoreException {

@@ -93,13 +93,12 @@ public interface AccountCheck extends AutoCloseable {
          * @param account the account as it is now, under the name that the host spells
          * @param roleGroupsExist whether the host has any of the groups that CoreLink gives roles by
          * @param fingerprint changes with the password and the identity of the account; hexadecimal
-         * @param locked whether the account has a password that was locked, which PAM's account check doesn't notice
          */
-        record Granted(UnixAccount account, boolean roleGroupsExist, String fingerprint, boolean locked)
+        record Granted(UnixAccount account, boolean roleGroupsExist, String fingerprint, PasswordState password)
                 implements PamAnswer {
-            /** An account that isn't locked. */
+            /** An account with a password. */
             public Granted(UnixAccount account, boolean roleGroupsExist, String fingerprint) {
-                this(account, roleGroupsExist, fingerprint, false);
+                this(account, roleGroupsExist, fingerprint, PasswordState.SET);
             }
         }
 

@@ -1,7 +1,9 @@
 package org.corelink.auth.pam;
 
 import com.sun.jna.ptr.PointerByReference;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
@@ -46,13 +48,43 @@ final class NativeAccounts implements AccountCheck {
     @Override
     public PamAnswer ask(PamQuestion question) {
         PamReplies replies = PamReplies.to(question);
-        Optional<PamAnswer> first = judge(question, replies);
+        Optional<PamAnswer> first = judge(service.name(), question, replies);
         Optional<PamAnswer> no = first.isEmpty()
                 ? first
-                : replies.withCodeApart().map(apart -> judge(question, apart)).orElse(first);
+                : replies.withCodeApart()
+                        .map(apart -> judge(service.name(), question, apart))
+                        .orElse(first);
         // The account is read after PAM was asked, so that an unknown name takes as long as a wrong password.
-        return no.orElseGet(() ->
-                UnixAccounts.find(question.user()).<PamAnswer>map(this::grant).orElseGet(PamAnswer.Refused::new));
+        return no.or(() -> checkHostRules(question))
+                .orElseGet(() -> UnixAccounts.find(question.user())
+                        .<PamAnswer>map(this::grant)
+                        .orElseGet(PamAnswer.Refused::new));
+    }
+
+    /** The refusal by the host's account rules, or empty. A PAM service that the administrator wrote decides alone. */
+    private Optional<PamAnswer> checkHostRules(PamQuestion question) {
+        Optional<Path> folder = service.ownFolder();
+        PamQuestion review = PamQuestion.review(question.user());
+        Optional<PamAnswer> refusal = Optional.empty();
+        try {
+            for (String name : folder.isEmpty() ? List.<String>of() : HostAccountRules.writeTo(folder.get())) {
+                refusal = judge(name, review, PamReplies.to(review));
+                if (refusal.isEmpty()) {
+                    break;
+                }
+            }
+        } catch (IOException e) {
+            return Optional.of(
+                    new PamAnswer.Failed("Can't copy the host's PAM account rules (" + e.getMessage() + ")"));
+        }
+        if (refusal.isPresent() && question.password().isPresent()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "The password of {0} was correct, but the account rules in /etc/pam.d/common-account or"
+                        + " system-auth denied the sign-in. To give CoreLink other rules, create /etc/pam.d/corelink.",
+                    PrintableText.clean(question.user(), MAX_NAME_LENGTH));
+        }
+        return refusal;
     }
 
     private PamAnswer.Granted grant(UnixAccount account) {
@@ -61,19 +93,18 @@ final class NativeAccounts implements AccountCheck {
                 account,
                 roleGroups.stream().anyMatch(UnixAccounts::groupExists),
                 ShadowFile.fingerprint(account, passwordHash),
-                ShadowFile.isLocked(passwordHash));
+                ShadowFile.stateOf(passwordHash, service.ownFolder().isEmpty()));
     }
 
     /** PAM's no, or empty if it has none. */
-    private Optional<PamAnswer> judge(PamQuestion question, PamReplies replies) {
+    private Optional<PamAnswer> judge(String name, PamQuestion question, PamReplies replies) {
         // Both must live until pam_end: native code holds them, which the garbage collector does not know.
         PamConversation answers = new PamConversation(replies);
         pam_conv conversation = new pam_conv(answers);
         PointerByReference created = new PointerByReference();
-        int status = start(question.user(), conversation, created);
+        int status = start(name, question.user(), conversation, created);
         if (status != LinuxPam.PAM_SUCCESS) {
-            return Optional.of(
-                    new PamAnswer.Failed("PAM service " + service.name() + " failed to start (error " + status + ")"));
+            return Optional.of(new PamAnswer.Failed("PAM service " + name + " failed to start (error " + status + ")"));
         }
         pam_handle_t handle = new pam_handle_t(created.getValue());
         try {
@@ -119,14 +150,13 @@ final class NativeAccounts implements AccountCheck {
         return status;
     }
 
-    private int start(String user, pam_conv conversation, PointerByReference created) {
+    private int start(String name, String user, pam_conv conversation, PointerByReference created) {
         Optional<Path> folder = service.ownFolder();
         if (folder.isEmpty()) {
-            return pam.pam_start(service.name(), user, conversation, created);
+            return pam.pam_start(name, user, conversation, created);
         }
         try {
-            return pam.pam_start_confdir(
-                    service.name(), user, conversation, folder.get().toString(), created);
+            return pam.pam_start_confdir(name, user, conversation, folder.get().toString(), created);
         } catch (UnsatisfiedLinkError e) {
             LOG.log(System.Logger.Level.DEBUG, "Linux-PAM before 1.4", e);
             return pam.pam_start(PamServiceFile.OLD, user, conversation, created);

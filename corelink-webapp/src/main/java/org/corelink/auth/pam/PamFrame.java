@@ -161,7 +161,7 @@ final class PamFrame {
         for (String group : account.groups()) {
             text(out, group);
         }
-        out.writeBoolean(granted.locked());
+        out.writeByte(List.of(PasswordState.values()).indexOf(granted.password()));
     }
 
     private static ByteBuffer frame(int kind, Fields fields) throws FormatException {
@@ -322,8 +322,15 @@ final class PamFrame {
         for (int i = 0; i < count; i++) {
             groups.add(text(in));
         }
+        int password = in.readUnsignedByte();
+        if (password >= PasswordState.values().length) {
+            throw new FormatException("unknown password state " + password);
+        }
         return new PamAnswer.Granted(
-                new UnixAccount(name, uid, shell, groups), roleGroupsExist, fingerprint, in.readBoolean());
+                new UnixAccount(name, uid, shell, groups),
+                roleGroupsExist,
+                fingerprint,
+                List.of(PasswordState.values()).get(password));
     }
 
     private static int kind(DataInputStream in) throws IOException {

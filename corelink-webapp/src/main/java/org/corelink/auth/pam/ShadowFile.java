@@ -51,6 +51,16 @@ final class ShadowFile {
         return passwordHash.startsWith("!") && passwordHash.chars().anyMatch(c -> c != '!' && c != '*');
     }
 
+    /** @param hasCustomRules whether PAM may check passwords that aren't in the shadow file */
+    static PasswordState stateOf(String passwordHash, boolean hasCustomRules) {
+        if (isLocked(passwordHash)) {
+            return PasswordState.LOCKED;
+        }
+        return passwordHash.matches("[!*]++") || (passwordHash.isEmpty() && !hasCustomRules)
+                ? PasswordState.NONE
+                : PasswordState.SET;
+    }
+
     /** The password field of the account; empty if it can't be read. */
     static String passwordHash(String name) {
         Shadow shadow = new Shadow();

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param address of the console, with a name of its certificate
  */
 @Impure
-record OwnCertificate(@Nullable Instant end, String address) {
+public record OwnCertificate(@Nullable Instant end, String address) {
     private static final System.Logger LOG = System.getLogger(OwnCertificate.class.getName());
 
     /** Short-lived certificates are renewed when a half or a third of their lifetime is left. */
@@ -45,7 +45,7 @@ record OwnCertificate(@Nullable Instant end, String address) {
      * @param node its name
      * @param address of the console
      */
-    static OwnCertificate read(Path own, Optional<PemFiles> site, String node, String address, Instant now) {
+    public static OwnCertificate read(Path own, Optional<PemFiles> site, String node, String address, Instant now) {
         List<X509Certificate> certificates = Stream.of(read(own), site.flatMap(OwnCertificate::read))
                 .flatMap(Optional::stream)
                 .toList();
@@ -101,6 +101,9 @@ record OwnCertificate(@Nullable Instant end, String address) {
                 .map(each -> each.toLowerCase(Locale.ROOT))
                 .map(each -> each.startsWith(WILDCARD) ? inDomain(own, each.substring(2)) : each)
                 .filter(each -> !each.equals("localhost"))
+                // Every node certificate has this name, but it only resolves with mDNS.
+                .filter(each ->
+                        ips.isEmpty() || each.equals(own) || !each.equals(own.replaceFirst("\\..*", "") + ".local"))
                 .toList();
         return order.flatMap(wanted -> names.stream().filter(wanted))
                 .findFirst()

@@ -1,14 +1,17 @@
 package org.corelink.feature.people;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.security.cert.CertificateException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import org.corelink.auth.LinkRefusal;
+import org.corelink.auth.AccessRefusal;
 import org.corelink.auth.LoginLinks;
 import org.corelink.auth.LoginLinks.Requester;
 import org.corelink.files.BlockingThreads;
@@ -16,6 +19,8 @@ import org.corelink.local.Caller;
 import org.corelink.local.LocalReply;
 import org.corelink.local.LocalRequest;
 import org.corelink.shared.Impure;
+import org.corelink.tls.CaTrust.PemCertificate;
+import org.corelink.tls.SiteCertificate;
 
 /** The server side of {@code corelink login}. Only the link goes to standard output, so that scripts can open it. */
 @Impure
@@ -32,10 +37,12 @@ public final class LinkCommand {
 
     private final LoginLinks links;
     private final LinkHosts hosts;
+    private final Path certificate;
     private final boolean isRunByUser;
 
     /** @param isRunByUser false in the container of {@code corelink start}, whose user ID nobody has proven to be theirs */
-    public LinkCommand(LoginLinks links, LinkHosts hosts, boolean isRunByUser) {
+    public LinkCommand(LoginLinks links, LinkHosts hosts, Path certificate, boolean isRunByUser) {
+        this.certificate = certificate;
         this.links = links;
         this.hosts = hosts;
         this.isRunByUser = isRunByUser;
@@ -56,14 +63,16 @@ public final class LinkCommand {
         Requester requester =
                 new Requester(caller.uid(), caller.user(), caller.sudoUser(), isRunByUser && caller.ownsServer());
         return switch (links.create(requester, Instant.now())) {
-            case LoginLinks.Refused(LinkRefusal reason) ->
+            case LoginLinks.Refused(AccessRefusal reason) ->
                 LocalReply.failure(FAILED, LinkText.refusal(reason, requester));
             case LoginLinks.Created link -> reply(link, request.arguments(), request.httpsPort());
         };
     }
 
     private LocalReply reply(LoginLinks.Created link, List<String> arguments, int port) {
-        List<String> urls = hosts.urls(port, nodeResolves(), address(arguments, SSH), address(arguments, LAN)).stream()
+        List<String> urls = hosts
+                .urls(port, isNodeCertified() && nodeResolves(), address(arguments, SSH), address(arguments, LAN))
+                .stream()
                 .map(base -> base + LoginLinks.PATH + "#" + link.token())
                 .toList();
         return arguments.contains(JSON)
@@ -80,6 +89,16 @@ public final class LinkCommand {
         } catch (IllegalArgumentException e) {
             LOG.log(System.Logger.Level.DEBUG, "Ignoring an invalid IP address from corelink login.", e);
             return Optional.empty();
+        }
+    }
+
+    /** Whether the node's name is in its default certificate. Browsers with an earlier CA certificate block a joined node's short name. */
+    private boolean isNodeCertified() {
+        try {
+            return SiteCertificate.namesOf(PemCertificate.read(certificate)).contains(hosts.node());
+        } catch (IOException | CertificateException e) {
+            LOG.log(System.Logger.Level.WARNING, "Can''t read the host names in the certificate: {0}", e.getMessage());
+            return false;
         }
     }
 

@@ -36,11 +36,11 @@ public record LinkHosts(
      * The base URLs without a trailing slash, starting with the one that is most likely to work. The last one is {@code localhost}, unless
      * that is a public name.
      *
-     * @param nodeResolves whether the node's name has an IP address
+     * @param isNameUsable whether the node's name has an IP address and is in its default certificate
      * @param ssh the address of this node that the user's SSH client connected to
      * @param lan this node's main address
      */
-    List<String> urls(int port, boolean nodeResolves, Optional<InetAddress> ssh, Optional<InetAddress> lan) {
+    List<String> urls(int port, boolean isNameUsable, Optional<InetAddress> ssh, Optional<InetAddress> lan) {
         Set<String> urls = new LinkedHashSet<>();
         publicNames.stream()
                 .filter(HOST_NAME.asMatchPredicate())
@@ -51,7 +51,7 @@ public record LinkHosts(
                         .thenComparing(Comparator.naturalOrder()))
                 .ifPresent(name -> urls.add(url(name, port)));
         ssh.flatMap(LinkHosts::host).ifPresent(host -> urls.add(url(host, port)));
-        if (nodeResolves && HOST_NAME.matcher(node).matches() && !node.equals("localhost")) {
+        if (isNameUsable && HOST_NAME.matcher(node).matches() && !node.equals("localhost")) {
             urls.add(url(node, port));
         }
         lan.flatMap(LinkHosts::host).ifPresent(host -> urls.add(url(host, port)));

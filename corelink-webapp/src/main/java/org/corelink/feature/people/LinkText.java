@@ -3,10 +3,9 @@ package org.corelink.feature.people;
 import java.io.StringWriter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.corelink.auth.LinkRefusal;
+import org.corelink.auth.AccessRefusal;
 import org.corelink.auth.LoginLinks;
 import org.corelink.auth.LoginLinks.Created;
-import org.corelink.auth.Role;
 import org.corelink.shared.PrintableText;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
@@ -57,35 +56,11 @@ final class LinkText {
     }
 
     /** Why there is no link, and what to do. */
-    static String refusal(LinkRefusal reason, LoginLinks.Requester requester) {
+    static String refusal(AccessRefusal reason, LoginLinks.Requester requester) {
         String user = PrintableText.clean(requester.account(), MAX_NAME);
-        String text =
-                switch (reason) {
-                    case TURNED_OFF ->
-                        "Sign-in links are turned off on this node (--login-links no). Sign in with your password.";
-                    case ROOT_ONLY ->
-                        "Sign-in links are off because this node has its own PAM rules for CoreLink, which may require"
-                                + " a second factor. Sign in with your password, or run: sudo corelink login";
-                    case ACCOUNT_CHECK_FAILED ->
-                        "PAM denied access for " + user + ". The account or its password may have expired. Ask an admin"
-                                + " to check it with: chage -l " + user;
-                    case LOCKED ->
-                        "The account " + user + " is locked. Ask an admin to unlock it (usermod -U " + user
-                                + ") or to remove its password (usermod -p '*' " + user + ").";
-                    case NO_LOGIN ->
-                        user + " is a system account or has no login shell, so it can't sign in. Use your own account.";
-                    case NO_ROLE ->
-                        user + " has no CoreLink role on this node. Ask an admin to assign one under Admin > Users, or"
-                                + " to add the account to a group that has one, such as " + Role.VIEWER.groupName()
-                                + ".";
-                    case PAM_UNAVAILABLE ->
-                        "CoreLink couldn't check the account " + user + ". A server that runs without root can only"
-                                + " check the user who started it. Otherwise,"
-                                + " PAM is not responding; try again shortly.";
-                    case RATE_LIMITED -> "Too many sign-in links were requested. Wait a few seconds and try again.";
-                };
+        String text = reason.describe(user);
         boolean rootCouldSignIn =
-                requester.uid() == 0 && reason != LinkRefusal.TURNED_OFF && reason != LinkRefusal.RATE_LIMITED;
+                requester.uid() == 0 && reason != AccessRefusal.TURNED_OFF && reason != AccessRefusal.RATE_LIMITED;
         return text
                 + (rootCouldSignIn ? "\nTo sign in as root instead, run: sudo env -u SUDO_USER corelink login" : "");
     }

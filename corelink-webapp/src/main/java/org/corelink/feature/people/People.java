@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.corelink.admin.AdminCommand;
+import org.corelink.auth.AccessDecision;
 import org.corelink.auth.AccountReview;
 import org.corelink.auth.LastSignIns;
 import org.corelink.auth.Role;
@@ -22,7 +23,6 @@ import org.corelink.auth.pam.AccountCheck;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.PamQuestion;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.console.Console;
 import org.corelink.feature.Feature;
 import org.corelink.feature.people.Person.AccountState;
@@ -117,8 +117,8 @@ public final class People implements Feature {
 
     /** An account that may sign in, if it has a role. */
     private static Optional<PamAnswer.Granted> granted(PamAnswer answer) {
-        return answer instanceof PamAnswer.Granted granted && granted.account().isPerson(LoginDefinitions.firstPerson())
-                ? Optional.of(granted)
+        return AccessDecision.of(answer, _ -> Set.of(Role.VIEWER)) instanceof AccessDecision.Allowed allowed
+                ? Optional.of(allowed.account())
                 : Optional.empty();
     }
 

@@ -10,6 +10,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.corelink.files.SettingsFile;
 import org.corelink.files.SettingsFile.SettingsEntry;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
+import org.corelink.tls.CaTrust;
 import org.corelink.tls.TrustedServers;
 
 /**
@@ -42,6 +44,7 @@ record SiteClient(Path data) {
     static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private static final int MOST_BYTES = 16 * 1024;
+    private static final int MAX_CA_BYTES = 64 * 1024;
     private static final int LONGEST_REASON = 200;
     private static final Pattern FINGERPRINT = Pattern.compile("([0-9A-Fa-f]{2}:?){31}[0-9A-Fa-f]{2}");
 
@@ -75,20 +78,49 @@ record SiteClient(Path data) {
         } catch (IOException e) {
             throw new SiteException(false, FileErrors.describe(e));
         }
+        try {
+            return summary(send(request, tls, site.ca(), System.nanoTime() + TIMEOUT.toNanos()));
+        } catch (TimeoutException e) {
+            throw new SiteException(true, console.getAuthority() + " didn't respond within 5 s");
+        } catch (ExecutionException | IOException | GeneralSecurityException e) {
+            throw failure(console.getAuthority(), e);
+        }
+    }
+
+    /** A handshake has room for only a few versions of the CA certificate. Another one is downloaded first, without the token. */
+    private static HttpResponse<byte[]> send(HttpRequest request, SSLContext tls, String ca, long deadlineNanos)
+            throws ExecutionException, TimeoutException, InterruptedException, IOException, GeneralSecurityException {
+        try {
+            return exchange(request, tls, MOST_BYTES, deadlineNanos);
+        } catch (ExecutionException e) {
+            if (causes(e).stream().noneMatch(TrustedServers.UnknownFingerprintException.class::isInstance)) {
+                throw e;
+            }
+            HttpRequest download = HttpRequest.newBuilder(request.uri().resolve("../../ca.pem?sha256=" + ca))
+                    .build();
+            byte[] pem = exchange(download, CaTrust.any(), MAX_CA_BYTES, deadlineNanos)
+                    .body();
+            return exchange(
+                    request, TrustedServers.ofDownload(pem, ca).orElseThrow(() -> e), MOST_BYTES, deadlineNanos);
+        }
+    }
+
+    private static HttpResponse<byte[]> exchange(HttpRequest request, SSLContext tls, int maxBytes, long deadlineNanos)
+            throws ExecutionException, TimeoutException, InterruptedException {
         HttpClient client = HttpClient.newBuilder()
                 .sslContext(tls)
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .build();
         try {
-            return summary(client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), MOST_BYTES))
-                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
-        } catch (TimeoutException e) {
-            throw new SiteException(true, console.getAuthority() + " didn't respond within 5 s");
-        } catch (ExecutionException e) {
-            throw failure(console.getAuthority(), e);
+            return client.sendAsync(request, BodyHandlers.limiting(BodyHandlers.ofByteArray(), maxBytes))
+                    .get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } finally {
             client.shutdownNow();
         }
+    }
+
+    private static List<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
     }
 
     private SSLContext trust(String ca) throws IOException {
@@ -130,8 +162,7 @@ record SiteClient(Path data) {
     }
 
     private static SiteException failure(String console, Throwable failure) {
-        List<Throwable> causes =
-                Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();
+        List<Throwable> causes = causes(failure);
         for (Throwable cause : causes) {
             switch (cause) {
                 case UnresolvedAddressException _ -> {

@@ -80,8 +80,8 @@ class PamFrameTest {
         Set<String> groups = IntStream.range(0, 5_000)
                 .mapToObj(number -> "course-with-a-long-name-" + number)
                 .collect(Collectors.toSet());
-        PamAnswer granted =
-                new PamAnswer.Granted(new UnixAccount("anna", 1_000, "/bin/sh", groups), true, "0af3", true);
+        PamAnswer granted = new PamAnswer.Granted(
+                new UnixAccount("anna", 1_000, "/bin/sh", groups), true, "0af3", PasswordState.LOCKED);
         assertThat(PamFrame.decodeAnswer(body(PamFrame.encode(granted)))).isEqualTo(granted);
     }
 

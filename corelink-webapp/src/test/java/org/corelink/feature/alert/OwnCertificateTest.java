@@ -34,6 +34,7 @@ class OwnCertificateTest {
         gpu-1.old.lan   | *.lab.example                     | ''         | gpu-1.lab.example
         gpu-1.lab.lan   | gpu-1                             | ''         | gpu-1
         gpu-1           | gpu-10.lab.example                | ''         | gpu-10.lab.example
+        gpu-1           | gpu-1.local localhost             | 127.0.0.1 10.0.0.1 | 10.0.0.1
         gpu-1           | localhost                         | 127.0.0.1 10.0.0.1 | 10.0.0.1
         gpu-1           | ''                                | 0:0:0:0:0:0:0:1 fd00:0:0:0:0:0:0:7 | [fd00:0:0:0:0:0:0:7]
         gpu-1           | ''                                | ''         | gpu-1
