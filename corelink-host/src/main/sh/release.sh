@@ -9,6 +9,7 @@
 # modules.
 
 readonly ARCHITECTURES=(x64 aarch64)
+GZIP_LEVEL=9
 
 # shellcheck source=corelink-host/src/main/sh/image.sh
 source "${BASH_SOURCE[0]%/*}/image.sh"
@@ -38,6 +39,30 @@ release() (
     cp -r "$work/first/release" "$root/target/.release"
     mv "$root/target/.release" "$root/target/release"
     say "two builds are equal; the release is in $root/target/release"
+)
+
+# local_package ROOT IMAGE FILE [PACKAGE-VERSION]: packs a built application for this machine. Unlike a release, the package has no bill of
+# materials and is hardly compressed, so this takes seconds.
+local_package() (
+    local work version package content architecture
+    umask 022
+    work=$(mktemp -d)
+    trap 'rm -rf "$work"' EXIT
+    # shellcheck source=/dev/null # version=... and package=...
+    source <("$1/corelink-host/src/main/sh/version")
+    architecture=$(temurin_architecture)
+    content=$work/corelink-$version
+    SOURCE_DATE_EPOCH=$(date +%s)
+    export SOURCE_DATE_EPOCH
+    mkdir "$work/release"
+    cp -r "$2" "$content"
+    cp "$1/LICENSE" "$1/NOTICE" "$content"
+    add_shared_files "$1" "$content"
+    # The installation creates the class caches.
+    rm -f "$content"/runtime/lib/{corelink.aot,server/*.jsa}
+    GZIP_LEVEL=1 pack "$content" "$work/release/corelink-$version-linux-$architecture.tar.gz"
+    GZIP_LEVEL=1 debian_package "$1" "$work" "$version" "${4:-$package}" "$architecture" >/dev/null
+    mv -f "$work"/release/*.deb "$3"
 )
 
 # copy_sources FROM TO: normalizes permissions, which jars and packages contain.
@@ -159,7 +184,7 @@ write_hash() {
 
 # pack FOLDER ARCHIVE
 pack() {
-    reproducible_tar -C "${1%/*}" --mode=u=rwX,go=rX "${1##*/}" | gzip -9 --no-name >"$2"
+    reproducible_tar -C "${1%/*}" --mode=u=rwX,go=rX "${1##*/}" | gzip "-$GZIP_LEVEL" --no-name >"$2"
 }
 
 # reproducible_tar ARGUMENT...: prints an archive that only depends on names and contents, not on user, host and time.
@@ -195,7 +220,7 @@ debian_package() {
     size=$(find "$tree" -type f -printf '%s\n' | awk '{ n += $1 } END { print int(n / 1024) }')
     sed -e "s/@version@/$4/" -e "s/@size@/$size/" -e "s/@architecture@/$architecture/" "$scripts/control" >"$tree/DEBIAN/control"
     # Some versions of Debian cannot read zstd.
-    dpkg-deb -Zgzip --root-owner-group --build "$tree" "$2/release/corelink_$4_$architecture.deb"
+    dpkg-deb -Zgzip "-z$GZIP_LEVEL" --root-owner-group --build "$tree" "$2/release/corelink_$4_$architecture.deb"
 }
 
 # require_equal FILE OTHER: ends the script with the first difference if two builds differ.

@@ -2,7 +2,6 @@ package org.corelink.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
-import static org.corelink.testing.ExpectedFailure.expectFailure;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -125,9 +124,7 @@ class BusyNodeIT {
     @Test
     void fitsFlagOffersNoBusyGpu() throws IOException {
         List<String> missing = missing(RELEASES.resolve("bfe7d449"));
-        expectFailure(
-                "--fits offers GPUs that other users' jobs are using",
-                () -> assertThat(missing).noneMatch(fact -> fact.startsWith(FITS_ON_BUSY_GPUS)));
+        assertThat(missing).noneMatch(fact -> fact.startsWith(FITS_ON_BUSY_GPUS));
     }
 
     private static List<String> missing(Path release) throws IOException {

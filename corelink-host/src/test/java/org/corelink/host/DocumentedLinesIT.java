@@ -86,6 +86,8 @@ class DocumentedLinesIT {
                         || isServing(line)
                         // It would reboot the machine. IdleCheckIT runs the command.
                         || option(line).equals("--may-restart")
+                        // It needs a clone. The tests on systemd hosts install what its function packs.
+                        || option(line).equals("--package")
                         || ADMIN_OUTPUT.containsKey(option(line))
                         || isOnPort(line)
                         || List.of(

@@ -83,6 +83,25 @@ class LocalCommandsIT {
     }
 
     @Test
+    void busyGpusAreOfferedOnlyOnRequest() throws Exception {
+        try {
+            host.setProcess(ProcessHandle.current().pid(), 0, 1);
+            eventually(() -> assertThat(asRoot("corelink status")).contains("0 of 2 free"));
+            assertThat(asRoot("corelink --fits 8b 2>/dev/null").lines())
+                    .hasSize(2)
+                    .endsWith("1");
+            assertThat(asRoot("corelink --fits 8b --shared"))
+                    .contains("shared with running processes")
+                    .endsWith("\n0");
+            assertThat(asRoot("corelink nodes fits 8b")).doesNotContain("H200");
+            assertThat(asRoot("corelink nodes fits-shared 8b")).contains("H200");
+        } finally {
+            host.setProcess(0);
+            eventually(() -> assertThat(asRoot("corelink status")).contains("2 of 2 free"));
+        }
+    }
+
+    @Test
     void serverAndJavaPrintTheSameTable() throws Exception {
         String options = " --columns model,mem,user,run";
         // Only Java knows --hostname.
@@ -95,7 +114,9 @@ class LocalCommandsIT {
     void jobsNeedsNoJavaAndListsReservations() throws Exception {
         assertThat(as(ANNA, raw("jobs"))).isEqualTo("No jobs are running or queued, and no GPUs are reserved.\n0");
         assertThat(as(ANNA, "corelink jobs team:vision")).contains("Use user:").endsWith("\n2");
-        assertThat(as("daemon", "corelink jobs")).contains("daemon has no role").endsWith("\n1");
+        assertThat(as("daemon", "corelink jobs"))
+                .contains("daemon is a system account")
+                .endsWith("\n1");
         try {
             assertThat(as(ANNA, "corelink reserve -n 1 --for 2h")).endsWith("\n0");
             eventually(() -> assertThat(as(ANNA, "corelink jobs mine")).containsPattern("reserved +" + ANNA));
@@ -109,9 +130,9 @@ class LocalCommandsIT {
     }
 
     @Test
-    void accountWithoutARoleIsToldHowToGetOne() throws Exception {
+    void systemAccountIsToldWhyItHasNoRole() throws Exception {
         assertThat(as("daemon", "corelink nodes"))
-                .contains("daemon has no role", "Ask an admin")
+                .contains("daemon is a system account", "Use your own account")
                 .doesNotContain("H200", "Password")
                 .endsWith("\n1");
     }

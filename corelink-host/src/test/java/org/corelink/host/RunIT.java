@@ -173,13 +173,21 @@ class RunIT {
         Process running = takeAllGpus();
         Process queued = start("1", "--", "true");
         eventually(() -> assertThat(read("output")).contains("Queued for 1 GPU"));
+        Process flagForm;
         try {
             assertThat(corelink("drain", "--for", "2", "days"))
                     .contains(" is in maintenance until ", "in use by root (sleep)", "corelink undrain")
                     .endsWith("\n0");
             assertThat(running.isAlive()).isTrue();
             running.destroy();
-            assertThat(run("1", "--", "true")).contains("It takes no new jobs.").endsWith("\n7");
+            assertThat(corelink("run", "true"))
+                    .contains("It takes no new jobs.")
+                    .endsWith("\n7");
+            assertThat(run("1", "--no-wait", "--", "true"))
+                    .contains("It takes no new jobs.")
+                    .endsWith("\n7");
+            flagForm = start("2", "--", "true");
+            eventually(() -> assertThat(read("output")).contains("Queued for 2 GPUs"));
             eventually(() ->
                     assertThat(corelink("nodes", "--search", "free", "--json")).doesNotContain("H200"));
             eventually(() -> assertThat(corelink("reserve", "-n", "1", "--for", "1h"))
@@ -197,6 +205,7 @@ class RunIT {
             assertThat(corelink("undrain")).endsWith(" is back in service.\n0");
         }
         assertThat(queued.waitFor()).isZero();
+        assertThat(flagForm.waitFor()).isZero();
         assertThat(corelink("undrain")).contains("Nothing was changed").endsWith("\n0");
     }
 

@@ -1,6 +1,7 @@
 package org.corelink.api;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -94,6 +95,15 @@ public record Route(Set<String> methods, String path, Set<String> parameters, Li
                         + (highest == Long.MAX_VALUE ? "of at least " + lowest : "from " + lowest + " to " + highest));
             }
             return value;
+        }
+
+        /** A parameter that is {@code true} or {@code false}, which is the default. */
+        public boolean flag(String name) {
+            return switch (parameter(name).orElse("false").toLowerCase(Locale.ROOT)) {
+                case "true" -> true;
+                case "false" -> false;
+                default -> throw invalid(name + " must be true or false");
+            };
         }
 
         /** Reads parameters by a method that throws an {@link IllegalArgumentException} with the valid form. */

@@ -14,8 +14,8 @@ import org.corelink.search.fit.ModelName;
 /** Reads the conditions about models. */
 abstract class ModelConditions extends QueryText {
     /** Labels can have these names, too: {@code cuda=12}. */
-    private static final Pattern OF_MODEL =
-            Pattern.compile("(?i)(serves|cuda|fits)(?: *(?<![a-z]=)([<>≥≤]=?|=[<>]|:)|(?<=fits)( )(?=\\S))");
+    private static final Pattern OF_MODEL = Pattern.compile(
+            "(?i)(serves|cuda|fits-shared|fits)(?: *(?<![a-z]=)([<>≥≤]=?|=[<>]|:)|(?<=fits|shared)( )(?=\\S))");
 
     /** {@code can run a 70b model}, or only the size: {@code 70b}. */
     private static final Pattern SIZE =
@@ -53,7 +53,9 @@ abstract class ModelConditions extends QueryText {
         return switch (name) {
             case Serves.NAME -> Optional.of(new Serves(value));
             case Cuda.NAME -> Optional.of(new Cuda(Operator.at(sign, 0).orElseThrow(), cuda(value, place)));
-            default -> fits(value, sign.isEmpty() ? start : -1, place);
+            default ->
+                fits(value, sign.isEmpty() ? start : -1, place)
+                        .map(found -> new Fits(found.model(), found.size(), name.equals(Fits.SHARED_NAME)));
         };
     }
 
@@ -63,7 +65,7 @@ abstract class ModelConditions extends QueryText {
         if (size.lookingAt()) {
             int start = at;
             at = size.end();
-            return fits(size.group(1), start, start).map(found -> asSize((Fits) found));
+            return fits(size.group(1), start, start).map(ModelConditions::asSize);
         }
         Matcher tag = TAG.matcher(text).region(at, text.length());
         if (tag.lookingAt() && !isKey(tag.group(1))) {
@@ -90,7 +92,7 @@ abstract class ModelConditions extends QueryText {
     }
 
     /** @param start where the words begin if they can also be text; otherwise -1 */
-    private Optional<ModelCriterion> fits(String first, int start, int place) throws QueryException {
+    private Optional<Fits> fits(String first, int start, int place) throws QueryException {
         String model = first;
         int end = at;
         while (skipSpaces() && text.charAt(at) != TextCase.QUOTE) {
@@ -112,6 +114,6 @@ abstract class ModelConditions extends QueryText {
         }
         Matcher noun = NOUN.matcher(text).region(at, text.length());
         at = noun.lookingAt() ? noun.end() : at;
-        return Optional.of(size.get());
+        return size;
     }
 }

@@ -41,19 +41,20 @@ sealed interface ModelCriterion extends Criterion {
         }
     }
 
-    /** The GPU is one of those that {@code corelink fits} names as having room for a model now. */
-    record Fits(String model, ModelSize size) implements ModelCriterion {
+    /** The GPU is one of those that have room for a model now. Only on request may it be in use. */
+    record Fits(String model, ModelSize size, boolean includeShared) implements ModelCriterion {
         static final String NAME = "fits";
+        static final String SHARED_NAME = "fits-shared";
 
         /** Empty if the name has no size. */
         static Optional<Fits> of(String model) {
-            return ModelName.estimate(model).stream().findFirst().map(size -> new Fits(model, size));
+            return ModelName.estimate(model).stream().findFirst().map(size -> new Fits(model, size, false));
         }
 
         @Override
         public boolean matches(Row row, SearchContext context) {
             return row.gpu() != null
-                    && RoomSearch.on(row.node(), size.mib())
+                    && RoomSearch.on(row.node(), size.mib(), includeShared)
                             .filter(room -> room.from() == null
                                     && room.gpus().contains(row.gpu().index()))
                             .isPresent();
@@ -67,14 +68,15 @@ sealed interface ModelCriterion extends Criterion {
         /** {@code "room for 70b (about 133 GB, assuming 16 bits and 8k tokens)"}. */
         @Override
         public String inWords() {
-            return "room for " + model + " (about " + size.describeTotal() + ", assuming "
+            return (includeShared ? "free or shared room for " : "room for ") + model + " (about "
+                    + size.describeTotal() + ", assuming "
                     + size.weights().describeBits() + " bits and "
                     + size.context().tokens() / 1_024 + "k tokens)";
         }
 
         @Override
         public String toString() {
-            return NAME + ":" + TextCase.asValue(model);
+            return (includeShared ? SHARED_NAME : NAME) + ":" + TextCase.asValue(model);
         }
     }
 

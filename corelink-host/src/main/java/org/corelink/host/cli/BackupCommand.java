@@ -14,11 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code corelink backup}: saves the data folder in a file for {@link RestoreCommand}. */
-@Command(
-        footer = {
-            "corelink backup corelink-backup.tar.gz",
-            "sudo corelink backup corelink-backup.tar.gz --data /var/lib/corelink"
-        })
+@Command(footer = {"corelink backup corelink-backup.tar.gz", "sudo corelink backup corelink-backup.tar.gz"})
 final class BackupCommand extends HostCommand {
     /** The directory for backups in the volume of a container. */
     private static final String IN_VOLUME = "backups";
@@ -31,6 +27,7 @@ final class BackupCommand extends HostCommand {
 
     @Override
     ExitCode run(CommandContext context) throws IOException, InterruptedException {
+        context.settings().data().requireAccess(context.host());
         Path folder = context.folder();
         Terminal terminal = context.terminal();
         if (!Files.isDirectory(folder.resolve("ca")) && !Files.isDirectory(folder.resolve("nodes"))) {

@@ -49,7 +49,9 @@ record CommandContext(
 
     /** The data folder. */
     Path folder() {
-        return options.folderOf(host.process().user());
+        return settings.data().origin() == Origin.SERVICE
+                ? settings.data().path()
+                : options.folderOf(host.process().user());
     }
 
     /** The certificates and keys in the data folder. */
@@ -65,10 +67,11 @@ record CommandContext(
      */
     CertificateStore announcedStore() throws IOException {
         DataFolder data = settings.data();
+        data.requireAccess(host);
         data.requireNodeOrIntention(host);
         InvokingUser user = host.process().user();
         if (user.sudo() && data.origin() == Origin.DEFAULT) {
-            terminal.print("Running with sudo, using " + user.name() + "'s data directory: " + data.path());
+            terminal.printProgress("Running with sudo, using " + user.name() + "'s data directory: " + data.path());
         }
         return host.store(data.path());
     }

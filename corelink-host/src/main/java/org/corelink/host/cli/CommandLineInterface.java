@@ -101,7 +101,10 @@ public final class CommandLineInterface {
         command.isFlagForm = invocation.isFlagForm();
         Settings settings;
         try {
-            settings = Settings.read(host, arguments);
+            boolean isForOtherServer = subcommand == Subcommand.SERVE
+                    || subcommand == Subcommand.RESTORE
+                    || subcommand.group() == Subcommand.Group.CONTAINER;
+            settings = Settings.read(host, !isForOtherServer, arguments);
         } catch (IOException e) {
             terminal.printError(FileErrors.describe(e));
             return invocation.wantsHelp() ? help(subcommand, parser) : ExitCode.USAGE;

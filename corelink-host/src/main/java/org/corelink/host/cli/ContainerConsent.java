@@ -18,7 +18,7 @@ record ContainerConsent(CommandContext context) {
      * @param verb the command of Docker
      */
     boolean allows(String verb, ContainerState container) {
-        return container.origin() == Origin.START
+        return container.origin() != Origin.OTHER
                 || ask(
                         describe(container),
                         "Do you want to " + verb + " it anyway?",

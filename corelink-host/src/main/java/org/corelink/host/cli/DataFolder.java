@@ -1,8 +1,10 @@
 package org.corelink.host.cli;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.files.ShellWord;
 import org.corelink.host.machine.HostFacts.InvokingUser;
@@ -20,12 +22,45 @@ record DataFolder(Path path, Origin origin, String source) {
     enum Origin {
         OPTION,
         FILE,
-        DEFAULT
+        DEFAULT,
+        /** Nobody has named one, and the systemd service is in use. */
+        SERVICE
     }
 
     /** The folder of a user who names none. */
     static Path defaultOf(InvokingUser user) {
         return user.home().resolve(".corelink");
+    }
+
+    /** The service's directory if the service is enabled or running, unless the user has a directory that the service hasn't taken over. */
+    static Optional<DataFolder> ofService(Host host) throws IOException {
+        Path root = host.systemConfig().resolve("../..").normalize();
+        if (Stream.of(
+                        "etc/systemd/system/multi-user.target.wants/corelink.service",
+                        "run/systemd/units/invocation:corelink.service")
+                .noneMatch(link -> Files.isSymbolicLink(root.resolve(link)))) {
+            return Optional.empty();
+        }
+        Path own = defaultOf(host.process().user());
+        // Written by lib/adopt-data.
+        Path source = root.resolve("var/lib/corelink.source");
+        boolean wasTakenOver =
+                Files.isSymbolicLink(source) && Files.readSymbolicLink(source).equals(own);
+        return wasTakenOver
+                        || Stream.of("nodes", "ca", "corelink.conf").noneMatch(name -> Files.exists(own.resolve(name)))
+                ? Optional.of(new DataFolder(root.resolve("var/lib/corelink"), Origin.SERVICE, ""))
+                : Optional.empty();
+    }
+
+    /** Without this check, another user's directory would look empty. */
+    void requireAccess(Host host) throws IOException {
+        if (Files.isDirectory(path) && !Files.isExecutable(path)) {
+            throw new IOException("Can't open the data directory " + path + ", which belongs to "
+                    + Files.getOwner(path).getName()
+                    + (host.process().root()
+                            ? ". Run the command as that user."
+                            : ". Run the command again with sudo."));
+        }
     }
 
     /**
@@ -34,9 +69,7 @@ record DataFolder(Path path, Origin origin, String source) {
      * @throws SettingsException with the cause and the next step
      */
     void requireNodeOrIntention(Host host) throws SettingsException {
-        boolean isLocked = Files.isDirectory(path) && !Files.isExecutable(path);
-        if (isLocked || Files.isDirectory(path.resolve("nodes")) || Files.isDirectory(path.resolve("ca"))) {
-            // The store reports missing permissions.
+        if (Files.isDirectory(path.resolve("nodes")) || Files.isDirectory(path.resolve("ca"))) {
             return;
         }
         Optional<Path> missing = host.missingFileSystem(path);

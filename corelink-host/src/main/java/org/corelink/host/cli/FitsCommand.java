@@ -50,6 +50,11 @@ final class FitsCommand extends HostCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    @Option(
+            names = "--shared",
+            description = "With the form --fits, also list GPUs that are in use. The verb always does.")
+    private boolean shared;
+
     private List<ModelSize> sizes = List.of();
 
     /** Why the model's files can't be used. That is a failure, not a usage error. */
@@ -104,13 +109,15 @@ final class FitsCommand extends HostCommand {
         ClusterSource source = new ClusterAccess(commands).open(port.number);
         try (var _ = source.client()) {
             for (ModelSize size : sizes) {
-                lists.add(RoomList.request(source, context == null ? size : size.with(context)));
+                lists.add(RoomList.request(source, context == null ? size : size.with(context), shared || !isFlagForm));
             }
         }
         RoomList main = lists.getFirst();
         List<RoomList> alternatives = lists.subList(1, lists.size());
         if (json) {
             terminal.print(main.json(alternatives));
+        } else if (isFlagForm && !shared) {
+            printForScripts(terminal, main, alternatives);
         } else {
             print(terminal, main, alternatives);
         }
@@ -121,7 +128,7 @@ final class FitsCommand extends HostCommand {
         main.estimateLines().forEach(terminal::print);
         terminal.print("");
         if (main.fits()) {
-            main.roomLines().forEach(terminal::print);
+            main.roomLines(true).forEach(terminal::print);
         } else {
             main.reasonLines().forEach(terminal::printError);
         }
@@ -129,5 +136,14 @@ final class FitsCommand extends HostCommand {
             terminal.print("");
             alternatives.forEach(each -> terminal.print(each.alternativeLine()));
         }
+    }
+
+    /** Scripts expect one summary line, and take each further line of standard output for a node with room. */
+    private static void printForScripts(Terminal terminal, RoomList main, List<RoomList> alternatives) {
+        terminal.print(main.estimateLines().getFirst());
+        main.estimateLines().stream().skip(1).forEach(terminal::printProgress);
+        main.roomLines(false).forEach(terminal::print);
+        (main.fits() ? main.noteLines() : main.reasonLines()).forEach(terminal::printError);
+        alternatives.forEach(each -> terminal.printProgress(each.alternativeLine()));
     }
 }

@@ -86,7 +86,7 @@ final class InviteCommand extends HostCommand {
             return ExitCode.FAILED;
         }
         if (sealing.isNew()) {
-            SealCommand.print(sealing, context);
+            SealCommand.print(sealing, context, json ? terminal::printProgress : terminal::print);
         }
         boolean isPortTyped = spec.commandLine().getParseResult().hasMatchedOption("--invite-port");
         InviteSession.Terms terms = new InviteSession.Terms(

@@ -4,7 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.corelink.exec.RunningProcess;
 import org.corelink.exec.Uptime;
 import org.corelink.feature.sleep.CurrentUse;
@@ -83,9 +86,20 @@ final class MayRestartCommand extends HostCommand {
                     .map(time -> new IdleCheck(
                             time,
                             new CurrentUse(root, context.runner()),
-                            new WakeOnLanSetting(root, context.runner())));
+                            new WakeOnLanSetting(root, context.runner()),
+                            isFlagForm ? Optional.of(warnOnce(terminal)) : Optional.empty()));
             return run(terminal, new Question(source, data, check), last);
         }
+    }
+
+    /** Timers that use the flag form were written when neither root nor ethtool was needed. */
+    private static Consumer<String> warnOnce(Terminal terminal) {
+        Set<String> printed = new HashSet<>();
+        return text -> {
+            if (printed.add(text)) {
+                terminal.printError(text + ". Assuming that it is, because this node has been woken before.");
+            }
+        };
     }
 
     /**

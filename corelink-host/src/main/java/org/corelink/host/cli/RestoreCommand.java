@@ -33,6 +33,7 @@ final class RestoreCommand extends HostCommand {
 
     @Override
     ExitCode run(CommandContext context) throws IOException, StoreException, InterruptedException {
+        context.settings().data().requireAccess(context.host());
         Path folder = context.folder();
         Terminal terminal = context.terminal();
         Optional<OwnContainer> container = context.ownContainer();

@@ -2,8 +2,10 @@ package org.corelink.host.cli;
 
 import java.util.List;
 import java.util.Set;
+import org.corelink.host.cli.PortOptions.ConsolePortOption;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -46,6 +48,9 @@ final class RunCommand extends HostCommand {
 
     @Option(names = "--no-wait", description = "Exit with code 7 instead of waiting if too few GPUs are free.")
     private boolean noWait;
+
+    @Mixin
+    private final ConsolePortOption port = new ConsolePortOption();
 
     /** The script has no use for them. */
     @Override

@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.corelink.gossip.Mode;
 import org.corelink.history.SeenNodes;
 import org.corelink.history.SeenNodes.SeenNode;
@@ -108,12 +109,16 @@ final class SealCommand extends HostCommand {
     }
 
     static void print(Sealing sealing, CommandContext context) {
+        print(sealing, context, context.terminal()::print);
+    }
+
+    static void print(Sealing sealing, CommandContext context, Consumer<String> output) {
         Terminal terminal = context.terminal();
-        terminal.print((sealing.isNew() ? "New keys   " : "Keys       ") + sealing.file() + ", epoch "
+        output.accept((sealing.isNew() ? "New keys   " : "Keys       ") + sealing.file() + ", epoch "
                 + sealing.keyring().current().epoch());
-        terminal.print(
+        output.accept(
                 "Cluster    " + HexFormat.of().toHexDigits(sealing.keyring().cluster()));
-        terminal.print("Traffic    " + GossipModes.label(sealing.mode()) + ": "
+        output.accept("Traffic    " + GossipModes.label(sealing.mode()) + ": "
                 + switch (sealing.mode()) {
                     case OPEN -> "anyone on the network can read it or impersonate a node";
                     case MIXED -> "sent both encrypted and unencrypted; nodes without the keys show as unverified";
@@ -126,8 +131,7 @@ final class SealCommand extends HostCommand {
                 .ifPresentOrElse(
                         setting -> terminal.printError("This doesn't apply yet, because " + setting.source()
                                 + " sets gossip = " + setting.argument() + ". Remove that line and restart CoreLink."),
-                        () -> terminal.print(
-                                "A running CoreLink applies this within seconds, unless it was started with"
-                                        + " --gossip."));
+                        () -> output.accept("A running CoreLink applies this within seconds, unless it was started with"
+                                + " --gossip."));
     }
 }

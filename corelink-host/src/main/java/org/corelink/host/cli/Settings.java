@@ -35,7 +35,7 @@ final class Settings implements IDefaultValueProvider {
     /** Options for a single call. */
     private static final Set<String> NEVER = Set.of(
             "help", "version", "verbose", "json", "fix", "save", "ca-hash", "for", "no-wait", "gpus", "gpu", "until",
-            "node", "note", "all", "names", "by", "from", "merge", "force");
+            "node", "note", "all", "names", "by", "from", "merge", "force", "shared", "yes");
 
     private final List<Path> files;
     private final Map<String, Setting> settings;
@@ -110,11 +110,19 @@ final class Settings implements IDefaultValueProvider {
      * @throws IOException if a file cannot be read
      */
     static Settings read(Host host, String... arguments) throws IOException {
+        return read(host, true, arguments);
+    }
+
+    /** @param mayUseService whether the service's data directory can be the default. Not so for commands that set up another server */
+    static Settings read(Host host, boolean mayUseService, String... arguments) throws IOException {
         PathReader paths = new PathReader(host);
         SettingsReader reader = new SettingsReader(paths);
         Path system = host.systemConfig();
         Map<String, Setting> settings = new LinkedHashMap<>(reader.read(system));
         DataFolder data = dataFolder(host, paths, settings.get(DATA), arguments);
+        if (mayUseService && data.origin() == Origin.DEFAULT) {
+            data = DataFolder.ofService(host).orElse(data);
+        }
         Path own = data.path().resolve(FILE);
         Map<String, Setting> ownSettings = reader.read(own);
         if (ownSettings.containsKey(DATA)) {

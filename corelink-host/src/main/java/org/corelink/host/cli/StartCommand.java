@@ -30,6 +30,7 @@ import org.corelink.shared.StartException;
 import org.corelink.tls.SiteCertificate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code corelink start}: checks this host, provides the image, starts the container, and waits until the console answers. */
 @Command(
@@ -45,6 +46,9 @@ final class StartCommand extends HostCommand {
 
     @Mixin
     private final ImageOptions image = new ImageOptions();
+
+    @Option(names = "--yes", description = "Replace an existing container named corelink without asking.")
+    private boolean yes;
 
     @Override
     void check(Host host) throws IOException {
@@ -64,7 +68,7 @@ final class StartCommand extends HostCommand {
         // Before the question and the build, which takes minutes.
         CertificateStore store = context.announcedStore();
         Optional<ContainerState> replaced = docker.state();
-        if (replaced.isPresent() && !new ContainerConsent(context).allowsReplacing(replaced.get())) {
+        if (replaced.isPresent() && !yes && !new ContainerConsent(context).allowsReplacing(replaced.get())) {
             return ExitCode.FAILED;
         }
         Optional<ImageBuild> build = image.build(context);

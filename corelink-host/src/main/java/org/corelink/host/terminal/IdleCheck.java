@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.corelink.exec.Uptime;
 import org.corelink.feature.sleep.CurrentUse;
@@ -23,8 +24,10 @@ import org.corelink.shared.JsonObject;
  * Decides whether this node has been idle for long enough, and can be woken again. Anything unknown counts as use.
  *
  * @param idle the time without use
+ * @param wakeWarnings if present, an unreadable Wake-on-LAN setting is only reported here, and the earlier wake test decides
  */
-public record IdleCheck(Duration idle, CurrentUse host, WakeOnLanSetting wakeOnLan) {
+public record IdleCheck(
+        Duration idle, CurrentUse host, WakeOnLanSetting wakeOnLan, Optional<Consumer<String>> wakeWarnings) {
     /** A node that is off must not miss a planned reservation. */
     private static final Duration NEXT = Duration.ofDays(1);
 
@@ -38,7 +41,12 @@ public record IdleCheck(Duration idle, CurrentUse host, WakeOnLanSetting wakeOnL
         gpus(list.gpusUsed(), Uptime.now(), now).ifPresent(reasons::add);
         plan(source.object("/api/v1/reservations", Map.of()), source.self(), now)
                 .ifPresent(reasons::add);
-        wakeOnLan.problem(list.interfaces()).ifPresent(reasons::add);
+        wakeOnLan
+                .problem(list.interfaces())
+                .ifPresent(problem -> wakeWarnings
+                        .filter(_ -> problem.isUnreadable() && list.wasWoken())
+                        .orElse(reasons::add)
+                        .accept(problem.text()));
         neverWoken(list).ifPresent(reasons::add);
         return reasons.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", reasons));
     }

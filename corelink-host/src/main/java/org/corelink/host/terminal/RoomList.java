@@ -14,6 +14,7 @@ import org.corelink.search.fit.ModelRoom;
 import org.corelink.search.fit.ModelSize;
 import org.corelink.search.fit.RoomReport;
 import org.corelink.shared.JsonFields;
+import org.corelink.shared.JsonObject;
 
 /** The output of {@code corelink fits}: one estimate, and the nodes with room for it. */
 public record RoomList(ModelSize size, RoomReport report) {
@@ -21,13 +22,43 @@ public record RoomList(ModelSize size, RoomReport report) {
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     /** Asks the server where a model of this size fits. */
-    public static RoomList request(ClusterSource source, ModelSize size) throws ConsoleException, InterruptedException {
+    public static RoomList request(ClusterSource source, ModelSize size, boolean includeShared)
+            throws ConsoleException, InterruptedException {
         String mib = Long.toString(Math.min(size.mib(), Integer.MAX_VALUE));
         try {
-            return new RoomList(size, RoomReport.read(source.object("/api/v1/models/room", Map.of("mib", mib))));
+            RoomReport report = RoomReport.read(fetch(source, mib, includeShared));
+            return new RoomList(
+                    size,
+                    new RoomReport(
+                            report.rooms().stream()
+                                    .filter(room -> includeShared || !room.isShared())
+                                    .toList(),
+                            report.reasons()));
         } catch (IllegalArgumentException | DateTimeException e) {
             throw ClusterSource.invalid(e);
         }
+    }
+
+    /** A server that wasn't restarted after an upgrade rejects the parameter {@code shared}, and may list shared GPUs without it. */
+    private static JsonObject fetch(ClusterSource source, String mib, boolean includeShared)
+            throws ConsoleException, InterruptedException {
+        try {
+            return source.object(
+                    "/api/v1/models/room", includeShared ? Map.of("mib", mib, "shared", "true") : Map.of("mib", mib));
+        } catch (ConsoleException e) {
+            if (!includeShared || e.kind() == ConsoleException.Cause.NO_RESPONSE) {
+                throw e;
+            }
+            return fetch(source, mib, false);
+        }
+    }
+
+    /** The notes of {@link #roomLines} as separate lines. */
+    public List<String> noteLines() {
+        return report.rooms().stream()
+                .filter(room -> !room.notes().isEmpty())
+                .map(room -> place(room) + ": " + room.notes())
+                .toList();
     }
 
     public boolean fits() {
@@ -50,7 +81,7 @@ public record RoomList(ModelSize size, RoomReport report) {
     }
 
     /** A line for each node. */
-    public List<String> roomLines() {
+    public List<String> roomLines(boolean withNotes) {
         int width = report.rooms().stream()
                 .mapToInt(room -> place(room).length())
                 .max()
@@ -61,7 +92,7 @@ public record RoomList(ModelSize size, RoomReport report) {
                         + (room.from() == null
                                 ? "now"
                                 : "from " + TIME.format(room.from()) + ", when a reservation expires")
-                        + (room.notes().isEmpty() ? "" : "; " + room.notes()))
+                        + (!withNotes || room.notes().isEmpty() ? "" : "; " + room.notes()))
                 .toList();
     }
 

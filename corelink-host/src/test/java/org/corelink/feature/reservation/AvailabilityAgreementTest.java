@@ -180,11 +180,11 @@ class AvailabilityAgreementTest {
                     .isEqualTo(free);
             assertThat(Summary.of(cluster(view))).as(name).containsEntry("free", Integer.toString(free.size()));
             assertThat(search(view, "free")).as(name).isEqualTo(free);
-            assertThat(search(view, "fits 7b q4"))
+            assertThat(search(view, "fits-shared 7b q4"))
                     .as(name)
                     .hasSize(Math.min(1, withRoom().size()))
                     .isSubsetOf(withRoom());
-            assertThat(search(view, "fits 7b q4 free"))
+            assertThat(search(view, "fits 7b q4"))
                     .as(name)
                     .hasSize(Math.min(1, free.size()))
                     .isSubsetOf(free);
@@ -212,7 +212,7 @@ class AvailabilityAgreementTest {
         }
 
         void checkCommands() {
-            assertThat(RoomSearch.rooms(cluster(view), 1_000).stream().filter(room -> room.from() == null))
+            assertThat(RoomSearch.rooms(cluster(view), 1_000, true).stream().filter(room -> room.from() == null))
                     .as("--fits, " + name)
                     .hasSize(Math.min(1, withRoom().size()))
                     .allSatisfy(room -> assertThat(room.gpus()).isSubsetOf(withRoom()))
@@ -241,7 +241,9 @@ class AvailabilityAgreementTest {
                 assertThat(rows(offline, row -> row.is(State.UNKNOWN))).as(name).hasSameSizeAs(facts);
                 assertThat(search(offline, "free")).as(name).isEmpty();
                 assertThat(metric(offline, "corelink_gpu_free")).as(name).isEmpty();
-                assertThat(RoomSearch.rooms(cluster(offline), 1_000)).as(name).isEmpty();
+                assertThat(RoomSearch.rooms(cluster(offline), 1_000, true))
+                        .as(name)
+                        .isEmpty();
             }
         }
 

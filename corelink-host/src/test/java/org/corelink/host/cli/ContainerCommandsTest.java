@@ -116,8 +116,7 @@ class ContainerCommandsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         CORELINK_WEBAPP=/war                                                    | --start   | docker stop corelink && docker rm corelink
-        CORELINK_WEBAPP=/war                                                    | --stop    | docker stop corelink
-        CORELINK_WEBAPP=/war                                                    | --restart | docker restart corelink
+        POSTGRES_DB=corelink                                                    | --restart | docker restart corelink
         CORELINK_WEBAPP=/war;CORELINK_UID=1000;label com.docker.compose.project | --start   | docker rm corelink
         POSTGRES_DB=corelink                                                    | --start   | docker rename corelink NEW-NAME
         POSTGRES_DB=corelink                                                    | --stop    | docker stop corelink
@@ -133,6 +132,15 @@ class ContainerCommandsTest {
 
         terminal.yes = true;
         assertThat(run(command)).isEqualTo(ExitCode.DONE);
+        assertThat(changes()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--stop", "--restart", "start --yes"})
+    void containerOfDockerRunCanBeChangedWithoutATerminal(String command) {
+        runner.answer("docker container inspect", RUNNING.replace("CORELINK_UID=1000", "CORELINK_WEBAPP=/war"));
+        assertThat(run(command.split(" ", -1))).isEqualTo(ExitCode.DONE);
+        assertThat(terminal.questions).isEmpty();
         assertThat(changes()).isNotEmpty();
     }
 

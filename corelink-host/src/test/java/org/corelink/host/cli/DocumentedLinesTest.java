@@ -31,6 +31,8 @@ class DocumentedLinesTest {
         try (Stream<Path> pages = Files.list(ROOT.resolve("src/site/markdown"))) {
             return Stream.concat(Stream.of(ROOT.resolve("README.md")), pages)
                     .flatMap(DocumentedLinesTest::linesOf)
+                    // The clone's launcher handles this one itself.
+                    .filter(line -> !line.equals("package"))
                     .distinct()
                     .sorted()
                     .toList();

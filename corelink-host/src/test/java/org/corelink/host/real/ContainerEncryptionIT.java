@@ -42,7 +42,7 @@ class ContainerEncryptionIT {
         gpu2.write(
                 "/root/docker.sh", Files.readString(BootedHost.SOURCES.resolve("corelink-host/src/test/sh/docker.sh")));
         gpu2.run("""
-            rm /etc/corelink.conf
+            systemctl disable corelink
             say() { :; }; source docker.sh; prepare_own_base /root/base.tar
             docker import base.tar localhost/base
             corelink build --base-image localhost/base

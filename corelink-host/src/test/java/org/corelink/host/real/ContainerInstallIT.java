@@ -40,7 +40,7 @@ class ContainerInstallIT {
         host.write(
                 "/root/docker.sh", Files.readString(BootedHost.SOURCES.resolve("corelink-host/src/test/sh/docker.sh")));
         host.run("""
-            rm /etc/corelink.conf
+            systemctl disable corelink
             ln -sf ../usr/share/zoneinfo/Asia/Tokyo /etc/localtime
             say() { :; }; source docker.sh; prepare_own_base /root/base.tar
             docker import base.tar localhost/base
@@ -134,14 +134,16 @@ class ContainerInstallIT {
 
     @Test
     @Order(5)
-    void containerOfDockerRunIsNotChangedWithoutAsking() throws IOException {
+    void containerOfDockerRunIsNotReplacedWithoutAsking() throws IOException {
         String before = host.run(CONTAINER_ID);
         assertThat(failure(START)).contains("not by 'corelink start'", "Nothing was changed", "docker rm corelink");
-        assertThat(failure("corelink --stop")).endsWith("docker stop corelink");
-        assertThat(failure("corelink --restart")).endsWith("docker restart corelink");
         assertThat(failure("echo n | script --quiet --return --command '" + START + "' /dev/null"))
                 .contains("[y/N]");
         assertThat(host.run(CONTAINER_ID)).isEqualTo(before);
+        assertThat(host.run("corelink --stop >/dev/null; docker ps --quiet --filter name=^corelink$"))
+                .isEmpty();
+        assertThat(host.run("corelink --restart >/dev/null; docker ps --quiet --filter name=^corelink$"))
+                .isNotEmpty();
         host.run("[ ! -e .corelink/ca ]");
     }
 

@@ -141,6 +141,21 @@ class IdleCheckIT {
     }
 
     @Test
+    void flagFormReliesOnTheWakeTestIfTheSettingIsUnreadable() throws IOException {
+        host.run("mount --bind /usr/bin/false /usr/local/sbin/ethtool");
+        try {
+            await(
+                    Duration.ofMinutes(4),
+                    () -> assertThat(host.run("corelink --may-restart --idle 2s"))
+                            .contains("has been woken before", "may reboot now"));
+            assertThat(host.tryAs("root", "corelink may-restart --idle 2s").output())
+                    .contains("can't reboot now", "can't tell whether Wake-on-LAN");
+        } finally {
+            host.run("umount /usr/local/sbin/ethtool");
+        }
+    }
+
+    @Test
     void lockAndDisabledWakeOnLanAreBothNamed() throws IOException {
         host.run("echo d >/run/wake-on");
         try {

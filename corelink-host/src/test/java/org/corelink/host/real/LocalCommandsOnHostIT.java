@@ -32,7 +32,7 @@ class LocalCommandsOnHostIT {
                     + " --entrypoint /opt/corelink/lib/local " + IMAGE + " --raw '' '' 0 no nodes";
             assertThat(host.tryAs("root", carlInContainer).output()).contains("running in a container");
 
-            host.run("systemctl stop corelink; rm /etc/corelink.conf");
+            host.run("systemctl disable --now corelink");
             assertThat(host.tryAs("root", "corelink status").output()).contains("service is stopped");
             host.run("docker run --detach --name corelink --network host --pid host --volume /etc:/host/etc:ro"
                     + " --volume corelink:/var/lib/corelink " + IMAGE + " --port 8443");

@@ -210,7 +210,7 @@ final class RealHost {
     void installCoreLink(String... dpkgOptions) throws IOException {
         write("/root/corelink.deb", Files.readAllBytes(DebianPackage.file()));
         run("dpkg " + String.join(" ", dpkgOptions) + " --install corelink.deb; rm corelink.deb");
-        run("echo 'data = /var/lib/corelink' >>/etc/corelink.conf; systemctl enable corelink");
+        run("systemctl enable corelink");
     }
 
     /** Starts or restarts the service, and returns when it is ready. */

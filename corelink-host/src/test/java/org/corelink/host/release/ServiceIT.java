@@ -62,13 +62,15 @@ class ServiceIT {
                 + Files.readString(SOURCES.resolve("corelink-host/src/main/release/corelink.service"))
                 + "END\nsystemctl daemon-reload\n";
         assertThat(run(SET_UP + service)).endsWith("\n0");
-        String documented = String.join("\n", DocumentedCommands.under("install.md", "## Service"));
+        String documented = String.join("\n", DocumentedCommands.under("install.md", "## Move data to the service"))
+                + "\n" + String.join("\n", DocumentedCommands.under("install.md", "## Service"));
         assertThat(documented).contains("restore ~/.corelink", "enable --now");
         assertThat(run(documented)).endsWith("\n0");
         assertThat(run(AWAIT_READY)).isEqualTo("ready\n0");
         assertThat(run("systemctl is-active corelink corelink-driver")).isEqualTo("active\nactive\n0");
         assertThat(run("find /var/lib/corelink -user anna")).isEqualTo("\n0");
-        assertThat(run("cmp ~/.corelink/ca/ca.key /var/lib/corelink/ca/ca.key")).isEqualTo("\n0");
+        assertThat(run("cmp ~/.corelink.old/ca/ca.key /var/lib/corelink/ca/ca.key"))
+                .isEqualTo("\n0");
         assertThat(run("curl -sk -u anna:secret -o /dev/null -w '%{http_code}' https://localhost/api/v1/cluster"))
                 .isEqualTo("200\n0");
         assertThat(run("systemctl restart corelink && " + AWAIT_READY)).isEqualTo("ready\n0");

@@ -23,7 +23,8 @@ class IdleCheckTest {
     private static final IdleCheck CHECK = new IdleCheck(
             Duration.ofHours(2),
             new CurrentUse(Path.of("nowhere"), ChildProcess::run),
-            new WakeOnLanSetting(Path.of("nowhere"), ChildProcess::run));
+            new WakeOnLanSetting(Path.of("nowhere"), ChildProcess::run),
+            Optional.empty());
     private static final HostUse JOB = new HostUse(Kind.JOB, "Slurm job 12");
 
     private static Instant ago(int minutes) {

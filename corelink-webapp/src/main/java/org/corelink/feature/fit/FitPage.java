@@ -44,7 +44,7 @@ public class FitPage {
                 .orElse(List.of());
         report = sizes.isEmpty()
                 ? new RoomReport(List.of(), List.of())
-                : RoomReport.of(view, sizes.getFirst().mib());
+                : RoomReport.of(view, sizes.getFirst().mib(), true);
     }
 
     private static String parameter(HttpServletRequest request, String name) {
@@ -103,7 +103,7 @@ public class FitPage {
         return sizes.stream()
                 .skip(1)
                 .map(size -> size.summaryAsAlternative() + " "
-                        + RoomReport.of(view, size.mib()).brief())
+                        + RoomReport.of(view, size.mib(), true).brief())
                 .toList();
     }
 

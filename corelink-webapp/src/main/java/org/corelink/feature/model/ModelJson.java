@@ -27,6 +27,7 @@ final class ModelJson {
                 .text("node", line.node().id().value())
                 .text("host", line.node().name())
                 .text("address", line.address())
+                .flag("addressConfirmed", line.address().isEmpty() ? null : (Boolean) line.isAddressConfirmed())
                 .text(
                         "reach",
                         switch (line.model().access().reach()) {

@@ -78,7 +78,7 @@ public record ModelLine(
         if (onGpus == null || cpuPercent == PERCENT) {
             return "";
         }
-        return RoomSearch.rooms(view, (long) onGpus * PERCENT / (PERCENT - cpuPercent)).stream()
+        return RoomSearch.rooms(view, (long) onGpus * PERCENT / (PERCENT - cpuPercent), false).stream()
                 .filter(room ->
                         room.from() == null && !room.node().equals(own.id().value()))
                 .findFirst()
@@ -105,9 +105,13 @@ public record ModelLine(
         return model.engine().label();
     }
 
-    /** The base URL for OpenAI clients; empty if it isn't certain. */
+    /** The base URL for OpenAI clients; empty if unknown. */
     public String address() {
-        return model.access().url();
+        return isAddressConfirmed() ? model.access().url() : model.access().unconfirmedUrl(node.name(), node.address());
+    }
+
+    boolean isAddressConfirmed() {
+        return !model.access().url().isEmpty();
     }
 
     /** Remarks about the model and its server; empty for none. */
@@ -130,7 +134,7 @@ public record ModelLine(
 
     private String urlRemark() {
         Access access = model.access();
-        if (!address().isEmpty() || access.reach() == Reach.WORKERS || access.reach() == Reach.HEADLESS) {
+        if (isAddressConfirmed() || access.reach() == Reach.WORKERS || access.reach() == Reach.HEADLESS) {
             return "";
         }
         return access.port() == 0

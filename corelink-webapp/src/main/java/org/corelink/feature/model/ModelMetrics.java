@@ -81,6 +81,7 @@ final class ModelMetrics {
         MetricSnapshots.Builder metrics = MetricSnapshots.builder();
         ALL.forEach(metric -> metrics.metricSnapshot(metric.of(models)));
         return metrics.metricSnapshot(info(models))
+                .metricSnapshot(processInfo(models))
                 .metricSnapshot(tokens(models))
                 .build();
     }
@@ -91,6 +92,16 @@ final class ModelMetrics {
                 InfoSnapshot.builder().name("corelink_model").help("A served model, its endpoint and its GPUs");
         models.forEach((labels, line) -> info.dataPoint(InfoDataPointSnapshot.builder()
                 .labels(labels.add("address", line.address()).add("gpus", gpus(line.model())))
+                .build()));
+        return info.build();
+    }
+
+    /** The only metric that starts a new series when a server restarts. */
+    private static InfoSnapshot processInfo(Map<Labels, ModelLine> models) {
+        InfoSnapshot.Builder info =
+                InfoSnapshot.builder().name(PREFIX + "process").help("The process ID of a model's server");
+        models.forEach((labels, line) -> info.dataPoint(InfoDataPointSnapshot.builder()
+                .labels(labels.add("pid", Long.toString(line.model().placement().server())))
                 .build()));
         return info.build();
     }

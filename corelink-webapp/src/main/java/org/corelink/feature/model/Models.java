@@ -68,10 +68,13 @@ public final class Models implements Feature {
                 Route.ofView("/api/v1/models", snapshot -> ModelJson.of(listing.apply(snapshot.view()))),
                 Route.json(
                         "/api/v1/models/room",
-                        call -> call.answer(
-                                RoomReport.of(call.snapshot().view(), call.number("mib", 0, Integer.MAX_VALUE, 0))
-                                        .toJson()),
-                        "mib"),
+                        call -> call.answer(RoomReport.of(
+                                        call.snapshot().view(),
+                                        call.number("mib", 0, Integer.MAX_VALUE, 0),
+                                        call.flag("shared"))
+                                .toJson()),
+                        "mib",
+                        "shared"),
                 Route.of(
                         "/api/v1/models/metrics",
                         Stream.of(MetricsText.values())

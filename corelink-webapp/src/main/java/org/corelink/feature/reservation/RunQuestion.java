@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param end of the reservation at the latest; null for the end of the program
  * @param endText the same in words; empty for none
  * @param waits whether the command waits for GPUs
+ * @param waitsForMaintenance whether it also waits on a node in maintenance, instead of being refused
  * @param since when it began to wait, after the start of the host; null if a former release has sent the question
  * @param waited for how long it has waited
  * @param program its name; empty for a shell
@@ -36,12 +37,16 @@ record RunQuestion(
         @Nullable ReservationEnd end,
         String endText,
         boolean waits,
+        boolean waitsForMaintenance,
         @Nullable Duration since,
         Duration waited,
         String program,
         ZoneRules zone) {
     /** Of 0.02.1, and of builds before it, which understand only unique names of GPUs. */
     static final String FIRST = "corelink-run-2";
+
+    /** The same fields, from {@code --run}. Scripts that use this form don't expect a refusal for maintenance. */
+    static final String FLAG_FORM = "corelink-run-2-flag";
 
     static final String FORMER = "corelink-run-1";
     private static final int MAX_BYTES = 2_048;
@@ -56,7 +61,7 @@ record RunQuestion(
     static RunQuestion read(InputStream in) throws IOException {
         String first = text(in);
         boolean isFormer = first.equals(FORMER);
-        if (!isFormer && !first.equals(FIRST)) {
+        if (!isFormer && !first.equals(FIRST) && !first.equals(FLAG_FORM)) {
             throw new IOException("the sender is not corelink --run");
         }
         String process = text(in);
@@ -85,6 +90,7 @@ record RunQuestion(
                 read,
                 read == null ? "" : read.text(typed, zone),
                 waits,
+                waits && !first.equals(FIRST),
                 isFormer ? null : time,
                 waited,
                 program,

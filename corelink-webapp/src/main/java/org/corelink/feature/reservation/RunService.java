@@ -83,6 +83,7 @@ final class RunService {
     List<LocalCommand> commands() {
         return List.of(
                 new LocalCommand.Queued(RunQuestion.FIRST, this::serve),
+                new LocalCommand.Queued(RunQuestion.FLAG_FORM, this::serve),
                 new LocalCommand.Queued(RunQuestion.FORMER, this::serve));
     }
 
@@ -158,7 +159,7 @@ final class RunService {
         }
         // Commands that were already queued keep their positions, also when they ask again after a restart.
         Optional<Maintenance> maintenance = node.maintenance(Instant.now());
-        if (maintenance.isPresent() && isNew) {
+        if (maintenance.isPresent() && isNew && !question.waitsForMaintenance()) {
             TerminalTime time = new TerminalTime(Instant.now(), question.zone());
             throw new CommandException(
                     CommandException.NONE_FREE,

@@ -3,6 +3,7 @@ package org.corelink.feature.sleep;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -27,25 +28,29 @@ public record WakeOnLanSetting(Path root, ProgramRunner programs) {
     /** ethtool's letter for the packet that {@link WakePacket} sends. */
     private static final String MAGIC_PACKET = "g";
 
+    /** A setting that is wrong, or only unreadable. */
+    public record WakeRisk(String text, boolean isUnreadable) {}
+
     /**
      * Why the host might stay off; empty if a card behind these interfaces has Wake-on-LAN enabled.
      *
      * @param interfaces those that the cluster uses
      */
-    public Optional<String> problem(List<String> interfaces) throws InterruptedException {
-        List<String> problems = new ArrayList<>();
+    public Optional<WakeRisk> problem(List<String> interfaces) throws InterruptedException {
+        List<WakeRisk> problems = new ArrayList<>();
         for (String card : cards(interfaces)) {
-            Optional<String> problem = problem(card, ethtool(card));
+            Optional<WakeRisk> problem = problem(card, ethtool(card));
             if (problem.isEmpty()) {
                 return problem;
             }
             problems.add(problem.get());
         }
         return problems.stream()
-                .findFirst()
-                .or(() -> Optional.of(
+                .min(Comparator.comparing(WakeRisk::isUnreadable))
+                .or(() -> Optional.of(new WakeRisk(
                         "the cluster doesn't use any of its physical network interfaces, so Wake-on-LAN can't"
-                                + " reach it"));
+                                + " reach it",
+                        false)));
     }
 
     /** A bridge, bond or VLAN has no setting of its own. */
@@ -69,18 +74,21 @@ public record WakeOnLanSetting(Path root, ProgramRunner programs) {
                 : result;
     }
 
-    private static Optional<String> problem(String card, ProgramResult ethtool) {
+    private static Optional<WakeRisk> problem(String card, ProgramResult ethtool) {
         Matcher setting = WAKE_ON.matcher(ethtool.text());
         if (setting.find()) {
             return setting.group(1).contains(MAGIC_PACKET)
                     ? Optional.empty()
-                    : Optional.of("Wake-on-LAN is off on " + card + " (to turn it on: ethtool -s " + card + " wol g)");
+                    : Optional.of(new WakeRisk(
+                            "Wake-on-LAN is off on " + card + " (to turn it on: ethtool -s " + card + " wol g)",
+                            false));
         }
         String unknown = "CoreLink can't tell whether Wake-on-LAN is enabled on " + card;
         if (ethtool instanceof ProgramResult.Ended ended && ended.errors().contains("Operation not permitted")) {
-            return Optional.of(unknown + " (run this command as root)");
+            return Optional.of(new WakeRisk(unknown + " (run this command as root)", true));
         }
-        return Optional.of(
-                ethtool.isSuccess() ? card + " doesn't support Wake-on-LAN" : unknown + " (" + ethtool.failure() + ")");
+        return Optional.of(new WakeRisk(
+                ethtool.isSuccess() ? card + " doesn't support Wake-on-LAN" : unknown + " (" + ethtool.failure() + ")",
+                !ethtool.isSuccess()));
     }
 }

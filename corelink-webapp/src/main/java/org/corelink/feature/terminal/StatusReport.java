@@ -28,6 +28,10 @@ record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster) {
                 .append("running", Style.GOOD)
                 .append(" on " + server.node() + " (up " + uptime() + ").", Style.PLAIN));
         lines.add(field("Runs as", server.describeLaunch(), Style.PLAIN, color));
+        if (server.launch() == ServerFacts.Launch.CONTAINER) {
+            lines.add(field(
+                    "", "The host's sessions are hidden, so may-restart --idle always refuses.", Style.FAINT, color));
+        }
         lines.add(field("URL", server.url(httpsPort), Style.PLAIN, color));
         EncryptionStatus encryption = server.encryption().get();
         lines.add(field("Encryption", describe(encryption), Style.PLAIN, color));

@@ -81,9 +81,16 @@ public record ServedModel(
      * @param needsKey whether the server requires a key
      * @param host as a URL has it. Empty unless the node has confirmed the whole URL, which earlier releases never do
      * @param prefix the path before {@code /v1}; usually empty
+     * @param isFromEarlierRelease whether the node leaves it to others to build the URL from its name and the port
      */
     public record Access(
-            Reach reach, int port, boolean isTls, @Nullable Boolean needsKey, String host, String prefix) {
+            Reach reach,
+            int port,
+            boolean isTls,
+            @Nullable Boolean needsKey,
+            String host,
+            String prefix,
+            boolean isFromEarlierRelease) {
         private static final Pattern HOST = Pattern.compile("[A-Za-z0-9._-]{1,100}|\\[[0-9a-f:]{2,39}]");
         private static final Pattern PREFIX = Pattern.compile("(?:/[A-Za-z0-9._~/-]{0,99})?");
 
@@ -95,6 +102,10 @@ public record ServedModel(
             }
         }
 
+        public Access(Reach reach, int port, boolean isTls, @Nullable Boolean needsKey, String host, String prefix) {
+            this(reach, port, isTls, needsKey, host, prefix, false);
+        }
+
         /** Without a URL. */
         public Access(Reach reach, int port, boolean isTls, @Nullable Boolean needsKey) {
             this(reach, port, isTls, needsKey, "", "");
@@ -102,6 +113,15 @@ public record ServedModel(
 
         public static boolean isValidPrefix(String prefix) {
             return PREFIX.matcher(prefix).matches();
+        }
+
+        /** The URL that a node with an earlier release shows itself; empty for other nodes. */
+        public String unconfirmedUrl(String nodeName, String nodeAddress) {
+            String assumed =
+                    reach == Reach.NODE ? "localhost" : HOST.matcher(nodeName).matches() ? nodeName : nodeAddress;
+            return isFromEarlierRelease && reach != Reach.UNKNOWN
+                    ? new Access(reach, port, isTls, needsKey, assumed, "").url()
+                    : "";
         }
 
         /** The base URL for OpenAI clients; empty if it isn't certain. */

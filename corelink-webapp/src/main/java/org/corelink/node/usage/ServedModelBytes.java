@@ -163,7 +163,8 @@ final class ServedModelBytes {
         Reach reach = constant(Reach.values(), in.get());
         int flags = in.get();
         Boolean needsKey = (flags & (KEY | NO_KEY)) == 0 ? null : (Boolean) ((flags & KEY) != 0);
-        Access access = new Access(reach, Short.toUnsignedInt(in.getShort()), (flags & TLS) != 0, needsKey);
+        Access access =
+                new Access(reach, Short.toUnsignedInt(in.getShort()), (flags & TLS) != 0, needsKey, "", "", true);
         List<Integer> gpus = new ArrayList<>();
         for (int left = in.get(); left > 0; left--) {
             gpus.add(Short.toUnsignedInt(in.getShort()));

@@ -18,18 +18,20 @@ final class NoRoom {
 
     private NoRoom() {}
 
-    static List<String> reasons(ClusterView view, long mib) {
+    static List<String> reasons(ClusterView view, long mib, boolean includeShared) {
         List<NodeView> candidates = view.nodes().stream()
                 .filter(node -> isLargeEnough(node, mib) || (isOnline(node) && hasUnknownSize(node)))
                 .sorted(Comparator.comparing(NoRoom::isOnline)
-                        .thenComparingLong(NoRoom::availableMiB)
+                        .thenComparingLong(node -> availableMiB(node, includeShared))
                         .reversed())
                 .toList();
         if (candidates.isEmpty()) {
             return List.of(tooLarge(view));
         }
         List<String> reasons = new ArrayList<>();
-        candidates.stream().limit(MAX_NODES).forEach(node -> reasons.add(explain(node, mib)));
+        candidates.stream()
+                .limit(MAX_NODES)
+                .forEach(node -> reasons.add(explain(node, mib, availableMiB(node, includeShared))));
         int more = candidates.size() - MAX_NODES;
         if (more > 0) {
             reasons.add(more + (more == 1 ? " more node has" : " more nodes have") + " too little available.");
@@ -47,7 +49,7 @@ final class NoRoom {
                 .orElse("No node reports any GPU memory.");
     }
 
-    private static String explain(NodeView node, long mib) {
+    private static String explain(NodeView node, long mib, long available) {
         if (!isOnline(node)) {
             return node.name() + " is large enough, but it is " + node.status().label() + ".";
         }
@@ -60,7 +62,6 @@ final class NoRoom {
         }
         StringBuilder text = new StringBuilder(node.name());
         if (isLargeEnough(node, mib)) {
-            long available = availableMiB(node);
             text.append(" has " + Quantity.gib(totalMiB(node)) + " GB of GPU memory, but ")
                     .append(available == 0 ? "none of it" : "only " + Quantity.gib(available) + " GB")
                     .append(available >= mib ? " is available, and 10% is kept spare." : " is available.");
@@ -87,8 +88,8 @@ final class NoRoom {
         return largestGroup(capacity(node));
     }
 
-    private static long availableMiB(NodeView node) {
-        return largestGroup(RoomSearch.spaces(node).stream()
+    private static long availableMiB(NodeView node, boolean includeShared) {
+        return largestGroup(RoomSearch.spaces(node, includeShared).stream()
                 .filter(space -> space.from() == null)
                 .toList());
     }

@@ -21,11 +21,11 @@ public record RoomReport(List<ModelRoom> rooms, List<String> reasons) {
         reasons = List.copyOf(reasons);
     }
 
-    public static RoomReport of(ClusterView view, long mib) {
+    public static RoomReport of(ClusterView view, long mib, boolean includeShared) {
         // The API takes no larger number, and no node comes close to it.
         long needed = Math.min(mib, Integer.MAX_VALUE);
-        List<ModelRoom> rooms = RoomSearch.rooms(view, needed);
-        return new RoomReport(rooms, rooms.isEmpty() ? NoRoom.reasons(view, needed) : List.of());
+        List<ModelRoom> rooms = RoomSearch.rooms(view, needed, includeShared);
+        return new RoomReport(rooms, rooms.isEmpty() ? NoRoom.reasons(view, needed, includeShared) : List.of());
     }
 
     /** Reads the API's response. */
@@ -56,7 +56,8 @@ public record RoomReport(List<ModelRoom> rooms, List<String> reasons) {
     }
 
     private static String names(List<ModelRoom> rooms) {
-        return rooms.stream().limit(MAX_NAMES).map(ModelRoom::host).collect(Collectors.joining(", "))
-                + (rooms.size() > MAX_NAMES ? " and " + (rooms.size() - MAX_NAMES) + " more" : "");
+        List<String> hosts = rooms.stream().map(ModelRoom::host).distinct().toList();
+        return hosts.stream().limit(MAX_NAMES).collect(Collectors.joining(", "))
+                + (hosts.size() > MAX_NAMES ? " and " + (hosts.size() - MAX_NAMES) + " more" : "");
     }
 }

@@ -16,24 +16,25 @@ public final class RoomSearch {
     /** The part of the available memory that a model may take. The rest covers fragmentation and larger compute buffers. */
     private static final double USABLE = 0.9;
 
-    private static final Comparator<ModelRoom> BEST_FIRST = Comparator.comparing(
-                    ModelRoom::from, Comparator.nullsFirst(Comparator.<Instant>naturalOrder()))
-            .thenComparing(ModelRoom::isShared)
+    private static final Comparator<ModelRoom> BEST_FIRST = Comparator.comparing(ModelRoom::isShared)
+            .thenComparing(ModelRoom::from, Comparator.nullsFirst(Comparator.<Instant>naturalOrder()))
             .thenComparingInt(room -> room.gpus().size());
 
     private RoomSearch() {}
 
-    /** The best room of each node: free GPUs first, then shared ones, then those whose reservations end. */
-    public static List<ModelRoom> rooms(ClusterView view, long mib) {
+    /** Each node's earliest room on unused GPUs. On request, those are followed by rooms that sharing makes available sooner. */
+    public static List<ModelRoom> rooms(ClusterView view, long mib, boolean includeShared) {
         return view.nodes().stream()
-                .flatMap(node -> on(node, mib).stream())
+                .flatMap(node -> Stream.concat(
+                        on(node, mib, false).stream(),
+                        includeShared ? on(node, mib, true).filter(ModelRoom::isShared).stream() : Stream.empty()))
                 .sorted(BEST_FIRST)
                 .toList();
     }
 
-    /** The best room on one node. */
-    public static Optional<ModelRoom> on(NodeView node, long mib) {
-        List<GpuSpace> all = spaces(node);
+    /** The earliest room on one node. */
+    public static Optional<ModelRoom> on(NodeView node, long mib, boolean includeShared) {
+        List<GpuSpace> all = spaces(node, includeShared);
         List<GpuSpace> free = all.stream().filter(space -> !space.isShared()).toList();
         Stream<Instant> ends = all.stream()
                 .map(GpuSpace::from)
@@ -46,9 +47,10 @@ public final class RoomSearch {
                         .findFirst());
     }
 
-    static List<GpuSpace> spaces(NodeView node) {
+    static List<GpuSpace> spaces(NodeView node, boolean includeShared) {
         return node.state().gpus().stream()
                 .flatMap(gpu -> GpuSpace.of(node, gpu).stream())
+                .filter(space -> includeShared || !space.isShared())
                 .toList();
     }
 

@@ -162,7 +162,8 @@ class ModelLineTest {
         ServedModel model = SampleModels.LLAMA;
         Placement restarted = new Placement(List.of(0), 31_000, 38, 9_001, List.of(9_002L));
         assertThat(metrics(new ServedModel(model.name(), model.engine(), model.access(), restarted, model.use())))
-                .isEqualTo(metrics(model))
+                .isEqualTo(metrics(model).replaceFirst("(corelink_model_process_info.*pid=.)4711", "$19001"))
+                .contains("pid=\"9001\"")
                 .contains("corelink_model_generated_tokens_total{")
                 .contains("corelink_model_info{address=\"http://10.0.0.7:11434/v1\",engine=\"Ollama\",gpus=\"0\",");
     }

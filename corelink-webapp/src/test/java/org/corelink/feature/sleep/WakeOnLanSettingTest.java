@@ -31,7 +31,10 @@ class WakeOnLanSettingTest {
     }
 
     private String problem(ProgramRunner ethtool, String... interfaces) throws InterruptedException {
-        return new WakeOnLanSetting(root, ethtool).problem(List.of(interfaces)).orElse("");
+        return new WakeOnLanSetting(root, ethtool)
+                .problem(List.of(interfaces))
+                .map(WakeOnLanSetting.WakeRisk::text)
+                .orElse("");
     }
 
     private static String settings(String wakeOn) {

@@ -103,6 +103,9 @@ class ServedModelTest {
         assertThat(read.access().port()).isEqualTo(port);
         assertThat(read.placement()).isEqualTo(QWEN.placement());
         assertThat(read.access().url()).as("their own URLs are unconfirmed").isEmpty();
+        assertThat(read.access().unconfirmedUrl("ws7", "10.0.0.7"))
+                .isEqualTo(port == 0 ? "" : reach == Reach.NODE ? "http://localhost:8000/v1" : "http://ws7:8000/v1");
+        assertThat(access.unconfirmedUrl("ws7", "10.0.0.7")).isEmpty();
     }
 
     @ParameterizedTest

@@ -63,9 +63,26 @@ class RoomSearchTest {
     }
 
     private static RoomReport report(int gib, NodeView... nodes) {
-        RoomReport report = RoomReport.of(Views.view(1, nodes), (long) gib * GIB);
+        RoomReport report = RoomReport.of(Views.view(1, nodes), (long) gib * GIB, true);
         assertThat(RoomReport.read(JsonObject.read(report.toJson()))).isEqualTo(report);
         return report;
+    }
+
+    @Test
+    void sharedGpusComeLastAndOnlyOnRequest() {
+        NodeView[] nodes = {
+            node("busy", gpu(80, 4)), reserved(node("later", gpu(80, 0), gpu(80, 4))), node("free", gpu(80, 0))
+        };
+        assertThat(report(40, nodes).rooms())
+                .map(room -> room.host() + room.gpus())
+                .containsExactly("free[0]", "later[0]", "busy[0]", "later[1]");
+        assertThat(RoomReport.of(Views.view(1, nodes), 40L * GIB, false).rooms())
+                .map(room -> room.host() + room.gpus())
+                .containsExactly("free[0]", "later[0]");
+        assertThat(RoomReport.of(Views.view(1, nodes[0]), 40L * GIB, false).reasons())
+                .singleElement()
+                .asString()
+                .contains("none of it is available");
     }
 
     private static ModelRoom room(int gib, NodeView node) {
@@ -99,7 +116,7 @@ class RoomSearchTest {
         assertThat(report(6, used, reserved(node("b", gpu(24, 0))), node("c", gpu(24, 0)))
                         .rooms())
                 .extracting(room -> room.host() + " " + room.notes())
-                .containsExactly("c ", "a shared with running processes", "b ");
+                .containsExactly("c ", "b ", "a shared with running processes");
         assertThat(room(6, node("ws", gpu(80, 1), gpu(24, 0))).gpus()).containsExactly(1);
         assertThat(reason(6, node("ws", gpu(24, 20))))
                 .isEqualTo("ws has 24.0 GB of GPU memory, but only 4.0 GB is available. GPU 0: in use.");
