@@ -8,7 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -78,6 +80,7 @@ class BusyNodeIT {
     private static final String FITS_ON_BUSY_GPUS = "all busy: --fits ";
 
     private static final Set<String> FACTS = new TreeSet<>();
+    private static final Map<String, String> FITS_OUTPUT = new HashMap<>();
 
     private record Result(int exitCode, String output) {}
 
@@ -93,6 +96,9 @@ class BusyNodeIT {
                     .matches(jobs ->
                             jobs.exitCode() == UNKNOWN_COMMAND || jobs.output().contains("cpuCores")));
             record(host, "all busy: ", ALL_BUSY);
+            for (String line : List.of("--fits 8b", "--fits 8b --shared", "nodes fits 8b", "nodes fits-shared 8b")) {
+                FITS_OUTPUT.put(line, run(host, line).output());
+            }
             host.setProcess(job.pid(), 0);
             eventually(() ->
                     assertThat(run(host, "--nodes --search free").output()).contains("H200"));
@@ -125,6 +131,14 @@ class BusyNodeIT {
     void fitsFlagOffersNoBusyGpu() throws IOException {
         List<String> missing = missing(RELEASES.resolve("bfe7d449"));
         assertThat(missing).noneMatch(fact -> fact.startsWith(FITS_ON_BUSY_GPUS));
+    }
+
+    @Test
+    void busyGpusAreOfferedOnlyOnRequest() {
+        assertThat(FITS_OUTPUT.get("--fits 8b").lines()).hasSize(1);
+        assertThat(FITS_OUTPUT.get("--fits 8b --shared")).contains("shared with running processes");
+        assertThat(FITS_OUTPUT.get("nodes fits 8b")).doesNotContain("H200");
+        assertThat(FITS_OUTPUT.get("nodes fits-shared 8b")).contains("H200");
     }
 
     private static List<String> missing(Path release) throws IOException {

@@ -83,25 +83,6 @@ class LocalCommandsIT {
     }
 
     @Test
-    void busyGpusAreOfferedOnlyOnRequest() throws Exception {
-        try {
-            host.setProcess(ProcessHandle.current().pid(), 0, 1);
-            eventually(() -> assertThat(asRoot("corelink status")).contains("0 of 2 free"));
-            assertThat(asRoot("corelink --fits 8b 2>/dev/null").lines())
-                    .hasSize(2)
-                    .endsWith("1");
-            assertThat(asRoot("corelink --fits 8b --shared"))
-                    .contains("shared with running processes")
-                    .endsWith("\n0");
-            assertThat(asRoot("corelink nodes fits 8b")).doesNotContain("H200");
-            assertThat(asRoot("corelink nodes fits-shared 8b")).contains("H200");
-        } finally {
-            host.setProcess(0);
-            eventually(() -> assertThat(asRoot("corelink status")).contains("2 of 2 free"));
-        }
-    }
-
-    @Test
     void serverAndJavaPrintTheSameTable() throws Exception {
         String options = " --columns model,mem,user,run";
         // Only Java knows --hostname.

@@ -89,10 +89,7 @@ class UnusualHostIT {
                     AdministratorAccount.PASSWORD);
             // On a busy host, the first answer may take too long.
             eventually(() -> assertThat(nodesAsNobody(console.port()))
-                    .contains(
-                            user.equals("root")
-                                    ? "nobody is a system account"
-                                    : "can only check the user who started it")
+                    .contains("nobody is a system account")
                     .endsWith("\n1"));
         }
     }
