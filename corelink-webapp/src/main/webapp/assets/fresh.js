@@ -9,6 +9,8 @@ const REFRESH_MS = 3_000;
 const OLD_MS = 5_000;
 const SILENCE_MS = 10_000; // then the page connects again
 
+const isSending = () => document.querySelector('form[aria-busy]') !== null;
+
 async function load() {
   const late = setTimeout(setBadge, OLD_MS - REFRESH_MS, 'lost');
   try {
@@ -22,6 +24,8 @@ async function load() {
 
 export async function refresh() {
   const question = ask();
+  // The server may render this page before it applies that form, even if the form's response arrives first.
+  const wasSending = isSending();
   let page;
   try {
     page = await load();
@@ -37,7 +41,7 @@ export async function refresh() {
   }
   await released();
   // The response to a form is newer, and shown only once.
-  if (document.querySelector('form[aria-busy]') || isOutdated(question)) return;
+  if (wasSending || isSending() || isOutdated(question)) return;
   change(document.querySelector('[data-fresh]'), fresh, question);
   document.dispatchEvent(new CustomEvent('corelink:fresh'));
   setBadge('live');
