@@ -48,7 +48,8 @@ final class LinkMisuse implements AutoCloseable {
                 TestingConsole.builder(directory).realPam().inProcess().start();
         LinkMisuse misuse = new LinkMisuse(server, TestAccount.create("corelink-link"));
         misuse.usermod("--password", "!");
-        misuse.setRoles("admin: user:" + misuse.account.name());
+        // By group. A role by name would apply to its links, which AccessMatrixIT tests.
+        misuse.setRoles("admin: " + misuse.account.name());
         return misuse;
     }
 
