@@ -45,6 +45,14 @@ record ArchitectureRule(ArchRule rule, String breach) {
     /** {@code DeviceFiles} holds GPU devices open without reading them. */
     private static final String MAY_OPEN_ANY_FILE = "org\\.corelink\\.(shared\\.RegularFile|gpu\\.nvml\\.DeviceFiles)";
 
+    /** Features use the parsers in {@code linux}, so that no file gets a second one. */
+    private static final Ban NO_KERNEL_FILES = Ban.of(
+            "no file in /proc or /sys",
+            "org\\.corelink\\.linux\\.ProcFiles",
+            "org\\.corelink\\.linux\\.LinuxProcess#directory\\(.*");
+
+    private static final Pattern KERNEL_PATH = Pattern.compile("/?(?:proc|sys)(?:/.*)?");
+
     /** All of them. */
     static List<ArchitectureRule> all() {
         List<ArchitectureRule> rules = new ArrayList<>(homes());
@@ -64,6 +72,12 @@ record ArchitectureRule(ArchRule rule, String breach) {
         rules.add(new ArchitectureRule(classes().should(Line.knowOnlyWhatStandsLeftOfThem()), "RightLooker"));
         rules.add(new ArchitectureRule(classes().should(Line.knowOnlyWhatStandsLeftOfThem()), "NowhereOnTheLine"));
         rules.add(new ArchitectureRule(classes().should(FeatureUse.onlyAsListed()), "SiteReader"));
+        rules.add(new ArchitectureRule(
+                classes().that().resideInAPackage("org.corelink.feature..").should(NO_KERNEL_FILES.asCondition()),
+                "KernelFileReader"));
+        rules.add(new ArchitectureRule(
+                classes().that().resideInAPackage("org.corelink.feature..").should(nameNoKernelPath()),
+                "KernelPathNamer"));
         rules.add(new ArchitectureRule(beansOfFeatures(), "LostBean"));
         rules.add(new ArchitectureRule(pamAloneKnowsAccounts(), "AccountInventor"));
         rules.add(new ArchitectureRule(buildAloneRehearses(), "RehearsalUser"));
@@ -165,5 +179,17 @@ record ArchitectureRule(ArchRule rule, String breach) {
     @Override
     public String toString() {
         return breach + " breaks: " + rule.getDescription();
+    }
+
+    private static ArchCondition<JavaClass> nameNoKernelPath() {
+        return new ArchCondition<>("name no path in /proc or /sys") {
+            @Override
+            public void check(JavaClass subject, ConditionEvents events) {
+                PossessiveGroups.texts(subject)
+                        .filter(KERNEL_PATH.asMatchPredicate())
+                        .forEach(text -> events.add(
+                                SimpleConditionEvent.violated(subject, subject.getFullName() + " names " + text)));
+            }
+        };
     }
 }

@@ -18,6 +18,7 @@ final class Line {
     private static final List<String> STATIONS = List.of(
             "shared",
             "files",
+            "linux",
             "tls",
             "exec",
             "gpu",

@@ -45,7 +45,7 @@ final class PossessiveGroups {
         return BACKTRACKING.matcher(LETTERS.matcher(text).replaceAll("x")).find();
     }
 
-    private static Stream<String> texts(JavaClass subject) {
+    static Stream<String> texts(JavaClass subject) {
         return StreamSupport.stream(content(subject).constantPool().spliterator(), false)
                 .filter(StringEntry.class::isInstance)
                 .map(entry -> ((StringEntry) entry).stringValue());

@@ -31,6 +31,7 @@ final class Purity {
             "org.corelink.gossip.net",
             "org.corelink.host",
             "org.corelink.host.cli",
+            "org.corelink.linux",
             "org.corelink.local",
             "org.corelink.node.label",
             "org.corelink.node.machine",

@@ -2,9 +2,9 @@ package org.corelink.auth;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.corelink.exec.ProcFiles;
 import org.corelink.files.ErrorText;
 import org.corelink.files.StateFile;
+import org.corelink.linux.HostCounters;
 import org.corelink.shared.Impure;
 
 /**
@@ -14,7 +14,6 @@ import org.corelink.shared.Impure;
  */
 @Impure
 public final class SessionFile {
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
     /** About 50,000 sessions. The file is read whole, and must fit in the heap. */
     private static final int MAX_BYTES = 16 * 1024 * 1024;
@@ -42,7 +41,7 @@ public final class SessionFile {
     }
 
     private static SavedSessions.Moment now() {
-        String boot = ProcFiles.beginning(BOOT).strip();
+        String boot = HostCounters.OF_HOST.bootId();
         return new SavedSessions.Moment(boot, System.nanoTime(), System.currentTimeMillis());
     }
 }

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -20,6 +21,10 @@ import java.util.stream.Stream;
 import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.files.BlockingThreads;
 import org.corelink.files.ForeignFile;
+import org.corelink.linux.IdMap;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.RunningProcess;
+import org.corelink.linux.Uptime;
 import org.corelink.shared.JsonObject;
 
 /**
@@ -99,17 +104,13 @@ public final class ContainerUsers {
         this.pods = pods;
     }
 
-    /**
-     * The user of a process in a container; empty while that is unknown.
-     *
-     * @param process its folder in {@code /proc}
-     */
-    public Optional<ProcessUser> of(ProcessContainer container, Path process) {
+    /** The user of a process in a container; empty while that is unknown. */
+    public Optional<ProcessUser> of(ProcessContainer container, LinuxProcess process) {
         if (known.size() >= MOST) {
             known.clear();
         }
         try {
-            Question question = new Question(container, RunningProcess.ownerOf(process));
+            Question question = new Question(container, RunningProcess.ownerOf(process.directory()));
             long now = nanoTime.getAsLong();
             Answer before = known.get(question);
             if (before == null || before.isDue(now)) {
@@ -123,7 +124,7 @@ public final class ContainerUsers {
         }
     }
 
-    private void ask(Question question, Path process) {
+    private void ask(Question question, LinuxProcess process) {
         try {
             known.put(question, new Answer(Optional.of(find(question, process)), nanoTime.getAsLong()));
         } catch (TimeoutException e) {
@@ -133,7 +134,7 @@ public final class ContainerUsers {
         }
     }
 
-    private ProcessUser find(Question question, Path process) throws InterruptedException, TimeoutException {
+    private ProcessUser find(Question question, LinuxProcess process) throws InterruptedException, TimeoutException {
         ProcessContainer container = question.container;
         long uid = question.uid;
         Optional<ProcessUser> byKernel = first(
@@ -154,7 +155,7 @@ public final class ContainerUsers {
         return facts.isPresent() ? withEngine(question, process, facts.get()) : withoutEngine(container, process);
     }
 
-    private ProcessUser withEngine(Question question, Path process, ContainerFacts facts)
+    private ProcessUser withEngine(Question question, LinuxProcess process, ContainerFacts facts)
             throws InterruptedException, TimeoutException {
         ProcessContainer container = question.container;
         long uid = question.uid;
@@ -177,7 +178,7 @@ public final class ContainerUsers {
     }
 
     /** CoreLink runs in a container itself, or as a user who may not use the engine. */
-    private ProcessUser withoutEngine(ProcessContainer container, Path process)
+    private ProcessUser withoutEngine(ProcessContainer container, LinuxProcess process)
             throws InterruptedException, TimeoutException {
         return first(
                         rule(
@@ -186,8 +187,8 @@ public final class ContainerUsers {
                         rule(
                                 Evidence.MOUNTED,
                                 () -> MountedHomes.owner(
-                                        ProcFiles.read(process.resolve("mountinfo")),
-                                        ProcFiles.read(process.resolveSibling("1/mountinfo")),
+                                        process.mounts(),
+                                        LinuxProcess.of(process.proc(), 1).mounts(),
                                         ForeignFile.readOrEmpty(PasswdFile.PATH))))
                 .orElseGet(() -> unknown(container.id(), Evidence.ID));
     }
@@ -270,22 +271,22 @@ public final class ContainerUsers {
     }
 
     /** The person whose {@code docker run} matches the container; empty if one of anybody else matches too, also one of root. */
-    private Optional<String> client(ContainerFacts facts, Path process) throws InterruptedException, TimeoutException {
+    private Optional<String> client(ContainerFacts facts, LinuxProcess process)
+            throws InterruptedException, TimeoutException {
         Set<Optional<String>> users = new HashSet<>();
-        DockerClients clients =
-                new DockerClients(process.resolveSibling(""), Instant.now().minus(Uptime.now()));
-        for (Path client : clients.of(facts)) {
+        DockerClients clients = new DockerClients(process.proc(), Instant.now().minus(Uptime.now()));
+        for (LinuxProcess client : clients.of(facts)) {
             // After sudo or su to root, only the login names the person.
-            Optional<String> account = owner(List.of(client.toString()), NO_LOGIN);
+            Optional<String> account = owner(List.of(client.directory().toString()), NO_LOGIN);
             users.add(account.isPresent() ? account : login(client));
         }
         return users.size() == 1 ? users.iterator().next() : Optional.empty();
     }
 
     /** The person who has signed in and started the process. Containers of Docker are started by its service. */
-    private Optional<String> login(Path process) throws InterruptedException {
-        String uid = ProcFiles.read(process.resolve("loginuid")).strip();
-        return uid.matches("[0-9]{1,10}") ? account(Long.parseLong(uid)) : Optional.empty();
+    private Optional<String> login(LinuxProcess process) throws InterruptedException {
+        OptionalLong uid = process.loginUid();
+        return uid.isPresent() ? account(uid.getAsLong()) : Optional.empty();
     }
 
     /** The person in the name of a container: {@code user-1000_ws7}. */

@@ -6,6 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.RunningProcess;
 
 /**
  * Finds the {@code docker run} that may have started a container. It runs as long as the container, unless that is detached.
@@ -22,15 +25,16 @@ record DockerClients(Path proc, Instant boot) {
 
     private static final System.Logger LOG = System.getLogger(DockerClients.class.getName());
 
-    /** The directories in {@code /proc} of all that can be the one. */
-    List<Path> of(ContainerFacts container) {
+    /** All that can be the one. */
+    List<LinuxProcess> of(ContainerFacts container) {
         try {
             Instant created = Instant.parse(container.created());
-            return ProcFiles.processes(proc).stream()
-                    .filter(process -> command(process)
-                            .filter(run -> run.matches(container) && startedInTime(process, run, created))
-                            .isPresent())
-                    .toList();
+            return new ProcessTable(proc)
+                    .scan().stream()
+                            .filter(process -> command(process)
+                                    .filter(run -> run.matches(container) && startedInTime(process, run, created))
+                                    .isPresent())
+                            .toList();
         } catch (DateTimeException e) {
             LOG.log(System.Logger.Level.DEBUG, "Can't determine when a container was created", e);
             return List.of();
@@ -38,18 +42,14 @@ record DockerClients(Path proc, Instant boot) {
     }
 
     /** Checks the name first, because reading the command line of a hung process blocks. */
-    private static Optional<DockerRun> command(Path process) {
-        if (!ProcFiles.read(process.resolve("comm")).strip().equals("docker")) {
-            return Optional.empty();
-        }
-        List<String> words = List.of(ProcFiles.read(process.resolve("cmdline")).split("\0", -1));
-        // Without the program, and without the empty word that follows the last separator.
-        return words.size() < 2 ? Optional.empty() : DockerRun.parse(words.subList(1, words.size() - 1));
+    private static Optional<DockerRun> command(LinuxProcess process) {
+        List<String> words = process.name().equals("docker") ? process.arguments() : List.of();
+        return words.isEmpty() ? Optional.empty() : DockerRun.parse(words.subList(1, words.size()));
     }
 
     /** Names are unique, so a client with {@code --name} can have spent any time on pulling the image. */
-    private boolean startedInTime(Path process, DockerRun run, Instant created) {
-        return RunningProcess.find(proc, Long.parseLong(String.valueOf(process.getFileName())))
+    private boolean startedInTime(LinuxProcess process, DockerRun run, Instant created) {
+        return RunningProcess.find(proc, process.pid())
                 .map(client -> Duration.between(boot.plus(client.sinceBoot()), created))
                 .filter(delay -> delay.plus(ROUNDING).isPositive())
                 .filter(delay -> run.name().isPresent() || delay.compareTo(MAX_DELAY) < 0)

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.corelink.files.BlockingThreads;
 import org.corelink.files.TimedReads;
 import org.corelink.files.UnansweredException;
+import org.corelink.linux.RunningProcess;
 
 /**
  * The owner of a folder that users have chosen, which can be on a file server that does not answer.

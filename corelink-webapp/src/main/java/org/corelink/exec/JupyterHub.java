@@ -1,10 +1,10 @@
 package org.corelink.exec;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.exec.ProcessUser.Evidence;
+import org.corelink.linux.LinuxProcess;
 
 /** The users of JupyterHub. Those with an account on this host have the name of it. */
 final class JupyterHub {
@@ -25,11 +25,11 @@ final class JupyterHub {
                 : new ProcessUser(UserName.ofJupyterHub(name), Evidence.JUPYTERHUB);
     }
 
-    /** The user of a process with this id in a service without an account, given its folder in {@code /proc}; empty for all others. */
-    static Optional<ProcessUser> ofService(Path process, long uid) {
+    /** The user of a process with this id in a service without an account; empty for all others. */
+    static Optional<ProcessUser> ofService(LinuxProcess process, long uid) {
         return Optional.of(process)
                 .filter(_ -> uid >= FIRST_DYNAMIC && uid <= LAST_DYNAMIC)
-                .map(folder -> SERVICE.matcher(ProcFiles.read(folder.resolve("cgroup"))))
+                .map(each -> SERVICE.matcher(each.cgroups().paths()))
                 .filter(Matcher::find)
                 .map(service -> user(service.group(1)));
     }

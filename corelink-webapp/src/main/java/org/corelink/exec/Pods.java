@@ -7,6 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.files.ForeignFile;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcFiles;
 import org.corelink.shared.PrintableText;
 
 /**
@@ -58,9 +60,9 @@ public final class Pods {
         this.root = root;
     }
 
-    /** The name of the pod in which a process runs, given its folder in {@code /proc}; empty if it runs in none. */
-    Optional<String> of(Path process) {
-        return idIn(ProcFiles.read(process.resolve("cgroup"))).flatMap(this::name);
+    /** The name of the pod in which a process runs; empty if it runs in none. */
+    Optional<String> of(LinuxProcess process) {
+        return idIn(process.cgroups().paths()).flatMap(this::name);
     }
 
     /** The id of the pod that has this control group. */

@@ -6,28 +6,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.files.ForeignFile;
+import org.corelink.linux.IdMap;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the account behind a process by its user id and its parents. Any thread. */
 public final class ProcessAccount {
-    private static final int MOST_GENERATIONS = 100;
+
     private static final int MAX_LENGTH = 64;
 
     private ProcessAccount() {}
 
     /** The name that {@link #find} gives; null if the process has exited. */
-    public static @Nullable String of(Path process) {
+    public static @Nullable String of(LinuxProcess process) {
         return find(process).map(ProcessUser::name).orElse(null);
     }
 
     /**
-     * The user of a process outside of containers, given its directory in {@code /proc}; the number if the account has no name here, empty if
+     * The user of a process outside of containers; the number if the account has no name here, empty if
      * the process has exited. An ID of a user namespace belongs to the person who owns the range of IDs, or else to the owner of the parent process.
      */
-    public static Optional<ProcessUser> find(Path process) {
+    public static Optional<ProcessUser> find(LinuxProcess process) {
         try {
-            FolderOwner owner = FolderOwner.read(process);
+            FolderOwner owner = FolderOwner.read(process.directory());
             ProcessUser user = JupyterHub.ofService(process, owner.uid())
                     .or(() -> bySubordinateId(process, owner))
                     .or(() -> owner.hasName() ? Optional.empty() : byParent(process))
@@ -39,13 +41,13 @@ public final class ProcessAccount {
         }
     }
 
-    private static Optional<ProcessUser> bySubordinateId(Path process, FolderOwner owner) {
+    private static Optional<ProcessUser> bySubordinateId(LinuxProcess process, FolderOwner owner) {
         return owner.hasName() && IdMap.of(process).isSame()
                 ? Optional.empty()
                 : SubordinateIds.OF_HOST.owner(owner.uid()).map(name -> new ProcessUser(name, Evidence.SUBORDINATE_ID));
     }
 
-    private static Optional<ProcessUser> byParent(Path process) {
+    private static Optional<ProcessUser> byParent(LinuxProcess process) {
         return person(ancestors(process).flatMap(ProcessAccount::owner).filter(FolderOwner::hasName))
                 .map(name -> new ProcessUser(name, Evidence.PARENT));
     }
@@ -54,7 +56,7 @@ public final class ProcessAccount {
      * The person who runs the engine of a container, without root. Empty if the engine is a service of the host, or runs in another container,
      * whose user IDs are not those of the host.
      */
-    static Optional<String> ofEngine(ProcessContainer container, Path process) {
+    static Optional<String> ofEngine(ProcessContainer container, LinuxProcess process) {
         return person(ancestors(process)
                 .dropWhile(parent -> ProcessContainer.outermost(parent)
                         .filter(container::equals)
@@ -89,13 +91,13 @@ public final class ProcessAccount {
         return owners.findFirst().filter(FolderOwner::isPerson).map(FolderOwner::name);
     }
 
-    private static Stream<Path> ancestors(Path process) {
-        return Stream.iterate(process, ProcFiles::parent).skip(1).limit(MOST_GENERATIONS);
+    private static Stream<LinuxProcess> ancestors(LinuxProcess process) {
+        return process.withAncestors().skip(1);
     }
 
-    private static Stream<FolderOwner> owner(Path process) {
+    private static Stream<FolderOwner> owner(LinuxProcess process) {
         try {
-            return Stream.of(FolderOwner.read(process));
+            return Stream.of(FolderOwner.read(process.directory()));
         } catch (IOException e) {
             // There is no such process.
             return Stream.empty();

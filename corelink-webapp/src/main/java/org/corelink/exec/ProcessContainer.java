@@ -1,8 +1,8 @@
 package org.corelink.exec;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.corelink.linux.LinuxProcess;
 
 /**
  * The container that a process runs in.
@@ -21,10 +21,10 @@ public record ProcessContainer(String id, String program) {
     private static final Pattern GROUP = Pattern.compile(ENGINE, Pattern.MULTILINE);
     private static final Pattern OUTERMOST = Pattern.compile(MACHINE + "|" + ENGINE, Pattern.MULTILINE);
 
-    /** The container of a process, given its folder in {@code /proc}; empty if it runs in none, or in a machine. */
-    public static Optional<ProcessContainer> of(Path folder) {
-        // One line for each controller in version 1, and a single one in version 2.
-        String groups = ProcFiles.read(folder.resolve("cgroup"));
+    /** The container of a process; empty if it runs in none, or in a machine. */
+    public static Optional<ProcessContainer> of(LinuxProcess process) {
+
+        String groups = process.cgroups().paths();
         return GROUP.matcher(groups)
                 .results()
                 .findFirst()
@@ -32,8 +32,8 @@ public record ProcessContainer(String id, String program) {
     }
 
     /** The same, but the outermost container, which can be a machine. */
-    public static Optional<ProcessContainer> outermost(Path folder) {
-        String groups = ProcFiles.read(folder.resolve("cgroup"));
+    public static Optional<ProcessContainer> outermost(LinuxProcess process) {
+        String groups = process.cgroups().paths();
         return OUTERMOST
                 .matcher(groups)
                 .results()

@@ -11,6 +11,8 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.VarHandle;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.List;
+import org.corelink.linux.ProcFiles;
 
 /**
  * Writes to a terminal without waiting for it. Its user can stop it with Ctrl-S, for days. Java can only open files in a way that
@@ -39,6 +41,11 @@ public final class TerminalDevice {
             Linker.Option.captureCallState("errno"));
 
     private TerminalDevice() {}
+
+    /** The pseudoterminals in a directory such as {@code /dev/pts}. */
+    public static List<Path> list(Path directory) {
+        return ProcFiles.list(directory, "[0-9]*");
+    }
 
     /**
      * Writes a text, of which the rest is lost if the terminal takes only a part.

@@ -1,5 +1,6 @@
 /**
- * Runs external programs: each with a time limit, with bounded output, and without a shell. Identifies running processes.
+ * Runs external programs: each with a time limit, with bounded output, and without a shell. Finds the users of processes
+ * and containers.
  */
 @NullMarked
 package org.corelink.exec;

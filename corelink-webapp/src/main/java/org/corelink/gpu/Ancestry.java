@@ -1,10 +1,8 @@
 package org.corelink.gpu;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessContainer;
 
 /**
@@ -13,7 +11,7 @@ import org.corelink.exec.ProcessContainer;
  *
  * @param chain the process itself first
  */
-record Ancestry(List<ProcessInfo> chain, Origin origin) {
+record Ancestry(List<ProcessRole> chain, Origin origin) {
     private static final int MAX_GENERATIONS = 16;
 
     /** What started the topmost process of the chain. */
@@ -27,19 +25,19 @@ record Ancestry(List<ProcessInfo> chain, Origin origin) {
         OTHER
     }
 
-    static Ancestry of(ProcessInfo worker) {
-        List<ProcessInfo> chain = new ArrayList<>(List.of(worker));
-        Optional<ProcessContainer> container = ProcessContainer.of(worker.directory());
+    static Ancestry of(ProcessRole worker) {
+        List<ProcessRole> chain = new ArrayList<>(List.of(worker));
+        Optional<ProcessContainer> container = ProcessContainer.of(worker.source());
         while (chain.size() < MAX_GENERATIONS) {
-            Path directory = ProcFiles.parent(chain.getLast().directory());
-            ProcessInfo parent = ProcessInfo.read(directory).orElse(null);
+            ProcessRole parent =
+                    chain.getLast().source().parent().flatMap(ProcessRole::read).orElse(null);
             if (parent == null) {
                 break;
             }
             if (parent.program().startsWith("slurmstepd")) {
                 return new Ancestry(chain, Origin.SLURM);
             }
-            if (!ProcessContainer.of(directory).equals(container)) {
+            if (!ProcessContainer.of(parent.source()).equals(container)) {
                 return new Ancestry(chain, Origin.CONTAINER_RUNTIME);
             }
             if (parent.isInit()) {
@@ -56,7 +54,7 @@ record Ancestry(List<ProcessInfo> chain, Origin origin) {
         return new Ancestry(chain, Origin.OTHER);
     }
 
-    ProcessInfo worker() {
+    ProcessRole worker() {
         return chain.getFirst();
     }
 }

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.ProcFiles;
 
 /**
  * The files by which programs use GPUs, such as {@code /dev/nvidia3} and {@code /dev/dri/renderD128}. Their numbers can differ from the

@@ -2,7 +2,7 @@ package org.corelink.gpu;
 
 import org.corelink.exec.ProcessUser;
 import org.corelink.exec.ProcessUser.Evidence;
-import org.corelink.exec.RunningProcess;
+import org.corelink.linux.RunningProcess;
 import org.jspecify.annotations.Nullable;
 
 /**

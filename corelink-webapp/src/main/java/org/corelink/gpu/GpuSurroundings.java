@@ -7,8 +7,9 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.PcieLink.PciePath;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.PidNamespace;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +33,7 @@ public record GpuSurroundings(
     /** Those of this node, for the GPUs of a driver in the kernel. */
     public static GpuSurroundings ofThisHost(String driver) {
         SysfsPcie sysfs = new SysfsPcie(SysfsPcie.PCI_DEVICES, driver);
-        Path proc = ProcFiles.PROC;
+        Path proc = LinuxProcess.PROC;
         return new GpuSurroundings(
                 sysfs::path,
                 new ProcOwners(proc)::owner,

@@ -1,17 +1,16 @@
 package org.corelink.gpu;
 
-import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.exec.Pods;
-import org.corelink.exec.ProcFiles;
-import org.corelink.exec.RunningProcess;
 import org.corelink.gpu.Ancestry.Origin;
 import org.corelink.gpu.Launcher.Evidence;
 import org.corelink.gpu.Launcher.Kind;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.RunningProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,30 +27,30 @@ record JobIdentity(
     /** The value of {@code CORELINK_RUN}: the process ID and start time of the command. */
     private static final Pattern RUN = Pattern.compile("([0-9]{1,18})\\.([0-9]{1,18})");
 
-    private record Root(ProcessInfo info, Evidence evidence) {}
+    private record Root(ProcessRole info, Evidence evidence) {}
 
     /** Empty if the process has exited. */
-    static Optional<JobIdentity> of(Path directory) {
-        return ProcessInfo.read(directory).map(Ancestry::of).map(JobIdentity::of);
+    static Optional<JobIdentity> of(LinuxProcess process) {
+        return ProcessRole.read(process).map(Ancestry::of).map(JobIdentity::of);
     }
 
     private static JobIdentity of(Ancestry ancestry) {
-        List<ProcessInfo> chain = ancestry.chain();
+        List<ProcessRole> chain = ancestry.chain();
         LauncherTree tree = LauncherTree.of(chain);
         Optional<String> pod = ancestry.origin() == Origin.CONTAINER_RUNTIME
-                ? Pods.idIn(ProcFiles.read(ancestry.worker().directory().resolve("cgroup")))
+                ? Pods.idIn(ancestry.worker().source().cgroups().paths())
                 : Optional.empty();
         Root root = runCommand(ancestry)
                 .or(() -> slurm(ancestry))
                 .or(() -> pod.filter(_ -> tree.kind() != Kind.RAY_WORKER)
                         .map(_ -> new Root(chain.getLast(), Evidence.POD)))
                 .orElse(new Root(chain.get(tree.index()), Evidence.PROCESS_TREE));
-        List<ProcessInfo> below = chain.stream()
+        List<ProcessRole> below = chain.stream()
                 .takeWhile(each -> !each.process().equals(root.info.process()))
                 .toList();
         Kind kind = tree.kind() == Kind.RAY_WORKER && root.evidence != Evidence.PROCESS_TREE ? Kind.RAY : tree.kind();
         List<RunningProcess> helpers =
-                below.stream().skip(1).map(ProcessInfo::process).toList().reversed();
+                below.stream().skip(1).map(ProcessRole::process).toList().reversed();
         String restarts = ancestry.worker().variable("TORCHELASTIC_RESTART_COUNT");
         Launcher launcher = new Launcher(
                 root.info.process(),
@@ -60,7 +59,7 @@ record JobIdentity(
                 helpers,
                 restarts.matches("[0-9]{1,4}") ? Integer.parseInt(restarts) : 0);
         String group = root.evidence == Evidence.POD ? pod.orElseThrow() : group(root.info, kind);
-        ProcessInfo named = kind == Kind.SERVER
+        ProcessRole named = kind == Kind.SERVER
                 ? chain.get(tree.index())
                 : below.stream().filter(each -> !each.isAnonymous()).findFirst().orElse(root.info);
         return new JobIdentity(
@@ -74,7 +73,7 @@ record JobIdentity(
 
     /** The command of {@code corelink run}. A daemon that it started is no longer its descendant, but has inherited the variable. */
     private static Optional<Root> runCommand(Ancestry ancestry) {
-        ProcessInfo worker = ancestry.worker();
+        ProcessRole worker = ancestry.worker();
         return ancestry.chain().stream()
                 .map(each -> RUN.matcher(each.variable("CORELINK_RUN")))
                 .filter(Matcher::matches)
@@ -84,7 +83,8 @@ record JobIdentity(
                 .filter(command -> ancestry.origin() == Origin.INIT
                         || ancestry.chain().stream()
                                 .anyMatch(each -> each.process().equals(command)))
-                .flatMap(command -> ProcessInfo.read(worker.directory().resolveSibling(Long.toString(command.pid())))
+                .flatMap(command -> ProcessRole.read(
+                                LinuxProcess.of(worker.source().proc(), command.pid()))
                         .filter(info -> info.process().equals(command) && !info.hostsJobs()))
                 .map(info -> new Root(info, Evidence.CORELINK_RUN));
     }
@@ -94,7 +94,7 @@ record JobIdentity(
         if (ancestry.origin() != Origin.SLURM) {
             return Optional.empty();
         }
-        ProcessInfo top = ancestry.chain().getLast();
+        ProcessRole top = ancestry.chain().getLast();
         String job = top.variable("SLURM_JOB_ID");
         if (job.isEmpty()) {
             return Optional.of(new Root(top, Evidence.SLURM_TASK));
@@ -102,34 +102,34 @@ record JobIdentity(
         if (top.variable("SLURM_STEP_ID").isEmpty()) {
             return Optional.of(new Root(top, Evidence.SLURM_BATCH));
         }
-        return Optional.of(ProcFiles.processes(
-                        Objects.requireNonNull(top.directory().getParent()))
-                .stream()
-                .filter(each -> ProcFiles.read(each.resolve("comm")).strip().equals("slurm_script"))
-                .flatMap(each -> ProcessInfo.read(each).stream())
-                .filter(script -> script.process().uid() == top.process().uid()
-                        && script.variable("SLURM_JOB_ID").equals(job)
-                        && Ancestry.of(script).chain().size() == 1)
-                .findFirst()
-                .map(script -> new Root(script, Evidence.SLURM_BATCH))
-                .orElse(new Root(top, Evidence.SLURM_TASK)));
+        return Optional.of(new ProcessTable(top.source().proc())
+                .recent().stream()
+                        .filter(each -> each.name().equals("slurm_script"))
+                        .flatMap(each -> ProcessRole.read(each).stream())
+                        .filter(script ->
+                                script.process().uid() == top.process().uid()
+                                        && script.variable("SLURM_JOB_ID").equals(job)
+                                        && Ancestry.of(script).chain().size() == 1)
+                        .findFirst()
+                        .map(script -> new Root(script, Evidence.SLURM_BATCH))
+                        .orElse(new Root(top, Evidence.SLURM_TASK)));
     }
 
     /** What the job's processes on this node have in common. */
-    private static String group(ProcessInfo launcher, Kind kind) {
+    private static String group(ProcessRole launcher, Kind kind) {
         String rayJob = launcher.variable("RAY_JOB_ID");
         return kind == Kind.RAY_WORKER && !rayJob.matches("f*")
-                ? ProcFiles.parent(launcher.directory()).getFileName() + " " + rayJob
+                ? launcher.source().parent().map(LinuxProcess::pid).orElse(0L) + " " + rayJob
                 : Long.toString(launcher.process().pid());
     }
 
     /** Ray appends the method that an actor is running. */
-    private static String name(ProcessInfo process) {
+    private static String name(ProcessRole process) {
         String program = process.program();
         return program.startsWith("ray::") ? program.split("\\.", 2)[0] : program;
     }
 
-    private static Optional<String> notebookArgument(List<ProcessInfo> chain) {
+    private static Optional<String> notebookArgument(List<ProcessRole> chain) {
         return chain.stream()
                 .filter(each -> LauncherTree.NOTEBOOK_RUNNERS.contains(each.program()))
                 .flatMap(runner -> Notebook.input(runner.arguments()).stream())

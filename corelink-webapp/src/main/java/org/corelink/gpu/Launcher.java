@@ -1,7 +1,7 @@
 package org.corelink.gpu;
 
 import java.util.List;
-import org.corelink.exec.RunningProcess;
+import org.corelink.linux.RunningProcess;
 
 /**
  * The process whose exit ends a job on this node. A script that uses a GPU on its own is its own launcher.

@@ -35,11 +35,11 @@ record LauncherTree(int index, Kind kind) {
     private static final Set<String> SERVERS = Set.of("ollama", "llama-server");
     private static final List<String> RANKS = List.of("LOCAL_RANK", "RANK", "OMPI_COMM_WORLD_RANK", "PMI_RANK");
 
-    static LauncherTree of(List<ProcessInfo> chain) {
+    static LauncherTree of(List<ProcessRole> chain) {
         LauncherTree found = new LauncherTree(0, Kind.PLAIN);
         for (int i = 1; i < chain.size(); i++) {
-            ProcessInfo child = chain.get(i - 1);
-            ProcessInfo parent = chain.get(i);
+            ProcessRole child = chain.get(i - 1);
+            ProcessRole parent = chain.get(i);
             boolean isAdjacent = found.index == i - 1;
             if (parent.program().equals("raylet")) {
                 // The raylet of a shared cluster serves many drivers, and none of them is its parent.
@@ -59,22 +59,22 @@ record LauncherTree(int index, Kind kind) {
     }
 
     /** A shell that sets a rank may be a script that starts several jobs by hand. */
-    private static boolean assignsRank(ProcessInfo parent, ProcessInfo child) {
+    private static boolean assignsRank(ProcessRole parent, ProcessRole child) {
         return isRank(child) && !parent.isShell() && !ranks(parent).equals(ranks(child));
     }
 
     /** A fork, a library's worker, or the child of a wrapper script that is itself a rank. */
-    private static boolean isPartOf(ProcessInfo child, ProcessInfo parent) {
+    private static boolean isPartOf(ProcessRole child, ProcessRole parent) {
         return child.arguments().equals(parent.arguments())
                 || (child.isAnonymous() && !parent.isShell())
                 || (isRank(child) && ranks(parent).equals(ranks(child)));
     }
 
-    private static boolean isRank(ProcessInfo process) {
+    private static boolean isRank(ProcessRole process) {
         return RunNumber.hasPeers(process.environment()) && RANKS.stream().anyMatch(process.environment()::containsKey);
     }
 
-    private static List<String> ranks(ProcessInfo process) {
+    private static List<String> ranks(ProcessRole process) {
         return RANKS.stream().map(process::variable).toList();
     }
 }

@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.corelink.exec.RunningProcess;
-import org.corelink.exec.Uptime;
 import org.corelink.files.TimedReads;
+import org.corelink.linux.RunningProcess;
+import org.corelink.linux.Uptime;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ final class Notebook {
     }
 
     /** Empty if the process isn't a kernel, or is that of a console. */
-    static Optional<Notebook> of(ProcessInfo kernel) {
+    static Optional<Notebook> of(ProcessRole kernel) {
         String path = kernel.variable("JPY_SESSION_NAME");
         if (!kernel.isKernel() || !path.endsWith(EXTENSION)) {
             return Optional.empty();
@@ -67,12 +67,12 @@ final class Notebook {
                 start));
     }
 
-    private static Path directoryOf(ProcessInfo kernel, String path) {
+    private static Path directoryOf(ProcessRole kernel, String path) {
         try {
-            return kernel.directory().resolve(path);
+            return kernel.source().directory().resolve(path);
         } catch (InvalidPathException e) {
             // The server's locale can't encode it. A kernel starts in its notebook's directory.
-            return kernel.directory().resolve("cwd");
+            return kernel.source().directory().resolve("cwd");
         }
     }
 

@@ -1,25 +1,24 @@
 package org.corelink.gpu;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.corelink.exec.ContainerUsers;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessAccount;
 import org.corelink.exec.ProcessContainer;
 import org.corelink.exec.ProcessUser;
-import org.corelink.exec.RunningProcess;
 import org.corelink.gpu.GpuProcess.Owner;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.corelink.shared.NewestMap;
 import org.corelink.shared.PrintableText;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads owner, command, container and start of processes from {@code /proc}. Results are cached until the process ends,
@@ -28,12 +27,6 @@ import org.jspecify.annotations.Nullable;
 @Impure
 public final class ProcOwners {
     private static final int MAX_KNOWN = 1_024;
-
-    /** Fields of {@code stat} that follow the name, which may itself hold spaces; the start time is the 22nd of all. */
-    private static final int START_TIME = 22 - 3;
-
-    /** The kernel counts the time of processes in hundredths of a second, on every architecture. */
-    private static final long TICKS_PER_MINUTE = 6_000;
 
     /** A driver may list a process for a moment after its end. */
     private static final Duration STILL_LISTED = Duration.ofSeconds(10);
@@ -56,11 +49,7 @@ public final class ProcOwners {
 
     /** What was read about a process, and when. */
     private record Known(
-            String startTime,
-            Owner owner,
-            Optional<ProcessContainer> container,
-            Optional<JobIdentity> job,
-            long nanos) {
+            long start, Owner owner, Optional<ProcessContainer> container, Optional<JobIdentity> job, long nanos) {
         /** The name of a user is missing as long as a directory service does not answer, and the command while the process is stuck. */
         boolean isProvisional() {
             boolean lacksName =
@@ -99,35 +88,35 @@ public final class ProcOwners {
      * is not visible from here.
      */
     public Owner owner(long pid) {
-        Path folder = proc.resolve(Long.toString(pid));
-        String startTime = ProcFiles.field(ProcFiles.read(folder.resolve("stat")), START_TIME);
-        if (startTime.isEmpty()) {
+        LinuxProcess process = LinuxProcess.of(proc, pid);
+        RunningProcess running = process.identity().orElse(null);
+        if (running == null) {
             return hasEnded(pid) ? Owner.ENDED : Owner.UNKNOWN;
         }
         missing.remove(pid);
         Known before = known.get(pid);
         long now = nanoTime.getAsLong();
-        if (before == null || !before.startTime.equals(startTime) || before.isOutdated(now)) {
-            Optional<ProcessContainer> container = ProcessContainer.outermost(folder);
+        if (before == null || before.start != running.start() || before.isOutdated(now)) {
+            Optional<ProcessContainer> container = ProcessContainer.outermost(process);
             // The job is identified once, because an orphan no longer leads to its launcher.
-            Optional<JobIdentity> job = before != null && before.startTime.equals(startTime) && before.hasFinalJob()
+            Optional<JobIdentity> job = before != null && before.start == running.start() && before.hasFinalJob()
                     ? before.job
-                    : JobIdentity.of(folder);
+                    : JobIdentity.of(process);
             before = new Known(
-                    startTime, owner(pid, folder, startTime, container.isPresent(), job), container, job, now);
+                    running.start(), owner(process, running, container.isPresent(), job), container, job, now);
             known.put(pid, before);
         } else if (before.mayBeRenamed(now) && !before.isProvisional()) {
             Owner renamed = before.owner.withProgram(before.job.orElseThrow().currentName());
-            before = new Known(startTime, renamed, before.container, before.job, now);
+            before = new Known(before.start, renamed, before.container, before.job, now);
             known.put(pid, before);
         }
-        return withUser(before, folder);
+        return withUser(before, process);
     }
 
     /** The user of a container is not known at once. */
-    private Owner withUser(Known process, Path folder) {
+    private Owner withUser(Known process, LinuxProcess source) {
         return process.container
-                .flatMap(container -> containers.of(container, folder))
+                .flatMap(container -> containers.of(container, source))
                 .map(process.owner::of)
                 .orElse(process.owner);
     }
@@ -138,44 +127,28 @@ public final class ProcOwners {
         }
         long now = nanoTime.getAsLong();
         long since = missing.computeIfAbsent(pid, _ -> now);
-        boolean ended = since == ENDED || (now - since >= STILL_LISTED.toNanos() && isComplete());
+        boolean ended =
+                since == ENDED || (now - since >= STILL_LISTED.toNanos() && new ProcessTable(proc).isComplete());
         if (ended) {
             missing.put(pid, ENDED);
         }
         return ended;
     }
 
-    /** Whether all processes of the host are visible: not in a container of its own, nor with the option hidepid. */
-    private boolean isComplete() {
-        return PidNamespace.isOfHost(proc)
-                && !ProcFiles.read(proc.resolve("1/stat")).isEmpty();
-    }
-
     private static Owner owner(
-            long pid, Path folder, String startTime, boolean isContained, Optional<JobIdentity> job) {
-        String arguments = ProcFiles.read(folder.resolve("cmdline"));
-        String line = PrintableText.clean(arguments.replace('\0', ' '), Owner.MAX_COMMAND_LENGTH);
-        Long start = startTime.matches("[0-9]{1,18}") ? Long.valueOf(startTime) : null;
-        Optional<ProcessUser> user = isContained ? Optional.empty() : ProcessAccount.find(folder);
+            LinuxProcess process, RunningProcess running, boolean isContained, Optional<JobIdentity> job) {
+        List<String> arguments = process.arguments();
+        String line = PrintableText.clean(String.join(" ", arguments), Owner.MAX_COMMAND_LENGTH);
+        Optional<ProcessUser> user = isContained ? Optional.empty() : ProcessAccount.find(process);
         return new Owner(
                 user.map(ProcessUser::name).orElse(null),
-                job.map(JobIdentity::currentName)
-                        .orElseGet(() -> ProgramName.of(Arrays.asList(arguments.split("\0", -1)))),
+                job.map(JobIdentity::currentName).orElseGet(() -> ProgramName.of(arguments)),
                 line.isEmpty() ? null : line,
-                ProcessContainer.of(folder).map(ProcessContainer::id).orElse(null),
-                start == null ? null : (Long) (start / TICKS_PER_MINUTE),
-                start == null ? null : running(pid, folder, start),
+                ProcessContainer.of(process).map(ProcessContainer::id).orElse(null),
+                running.sinceBoot().toMinutes(),
+                running,
                 user.map(ProcessUser::evidence).orElse(null),
                 job.map(JobIdentity::number).orElse(null),
                 job.map(JobIdentity::launcher).orElse(null));
-    }
-
-    private static @Nullable RunningProcess running(long pid, Path folder, long start) {
-        try {
-            return new RunningProcess(pid, RunningProcess.ownerOf(folder), start);
-        } catch (IOException e) {
-            // It has just ended.
-            return null;
-        }
     }
 }

@@ -27,6 +27,9 @@ public final class ProgramName {
 
     /** The name of the program with these arguments, of which the first is the program itself; null if it has none. */
     public static @Nullable String of(List<String> arguments) {
+        if (arguments.isEmpty()) {
+            return null;
+        }
         // A process may replace its arguments by a single text, such as "worker: token".
         String program = fileName(arguments.getFirst().strip().split("\\s", 2)[0]);
         String script = PYTHON.matcher(program).matches()

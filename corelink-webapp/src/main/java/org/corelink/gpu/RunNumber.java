@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.HostCounters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +27,11 @@ final class RunNumber {
      *
      * @param group what the job's processes on this node have in common
      */
-    static @Nullable Long of(ProcessInfo worker, ProcessInfo launcher, String group) {
+    static @Nullable Long of(ProcessRole worker, ProcessRole launcher, String group) {
         if (worker.environment().isEmpty()) {
             return null;
         }
-        String host = ProcFiles.read(worker.directory().resolveSibling("sys/kernel/random/boot_id"))
-                .strip();
+        String host = new HostCounters(worker.source().proc()).bootId();
         // Ranks that were started by hand are their own launchers, and only have their rendezvous in common.
         String rendezvous = rendezvous((isOnOneNode(worker) ? launcher : worker).environment(), host);
         CRC32C sum = new CRC32C();
@@ -44,7 +43,7 @@ final class RunNumber {
         return SIZES.stream().map(environment::get).anyMatch(size -> size != null && size.matches("[0-9]{2,9}|[2-9]"));
     }
 
-    private static boolean isOnOneNode(ProcessInfo worker) {
+    private static boolean isOnOneNode(ProcessRole worker) {
         String size = worker.variable("WORLD_SIZE");
         return isLoopback(worker.variable("MASTER_ADDR"))
                 || (!size.isEmpty() && size.equals(worker.variable("LOCAL_WORLD_SIZE")));

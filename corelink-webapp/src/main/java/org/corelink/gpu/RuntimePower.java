@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.ProcFiles;
 import org.jspecify.annotations.Nullable;
 
 /**

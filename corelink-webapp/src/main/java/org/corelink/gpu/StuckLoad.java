@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.HostCounters;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.PidNamespace;
 import org.corelink.shared.Impure;
 
 /**
@@ -39,12 +41,12 @@ public final class StuckLoad implements GpuSource {
 
     /** Adds the detection to {@code source}, unless this host hides processes. */
     public static GpuSource ofThisHost(GpuSource source) {
-        return seesAllProcesses(ProcFiles.PROC) ? new StuckLoad(source, System::nanoTime) : source;
+        return seesAllProcesses(LinuxProcess.PROC) ? new StuckLoad(source, System::nanoTime) : source;
     }
 
     /** The driver lists neither processes outside a container's PID namespace nor, on WSL, those of Windows. */
     static boolean seesAllProcesses(Path proc) {
-        String kernel = ProcFiles.read(proc.resolve("sys/kernel/osrelease")).toLowerCase(Locale.ROOT);
+        String kernel = new HostCounters(proc).kernelRelease().toLowerCase(Locale.ROOT);
         return PidNamespace.isOfHost(proc) && !kernel.contains("microsoft") && !kernel.contains("wsl");
     }
 

@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.PcieLink.PciePath;
+import org.corelink.linux.ProcFiles;
 import org.corelink.shared.Impure;
 
 /**

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
-import org.corelink.exec.Uptime;
+import org.corelink.linux.Uptime;
 
 /** Keeps the order in which commands have connected until they are in the line for GPUs, although each has its own thread. */
 final class ArrivalOrder {

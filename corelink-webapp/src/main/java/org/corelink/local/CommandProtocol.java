@@ -15,9 +15,9 @@ import java.util.Set;
 import org.corelink.auth.AccessDecision;
 import org.corelink.auth.AccessRefusal;
 import org.corelink.auth.Role;
-import org.corelink.exec.ProcFiles;
-import org.corelink.exec.RunningProcess;
 import org.corelink.files.TimedReads;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 
@@ -98,19 +98,20 @@ final class CommandProtocol {
 
     private LocalReply reply(LocalConnection connection, Message message, String expectedName)
             throws IOException, InterruptedException {
-        Path directory = ProcFiles.PROC.resolve(Long.toString(message.pid()));
+        LinuxProcess client = LinuxProcess.of(message.pid());
         Optional<RunningProcess> process = connection.process(message.pid());
-        if (process.isEmpty() || !ProcFiles.read(directory.resolve("comm")).equals(expectedName + "\n")) {
+        if (process.isEmpty() || !client.name().equals(expectedName)) {
             return LocalReply.failure(LocalReply.NOT_IDENTIFIED, invisible());
         }
-        if (!Confinement.sharesAccounts(ProcFiles.PROC, message.pid())) {
+        if (!Confinement.sharesAccounts(LinuxProcess.PROC, message.pid())) {
             return LocalReply.failure(
                     LocalReply.NOT_IDENTIFIED,
                     "This command is running in a container or sandbox, so CoreLink can't tell who you are. Run it on"
                             + " the host.");
         }
         String user = TimedReads.call(
-                Path.of("/etc/nsswitch.conf"), () -> Files.getOwner(directory).getName());
+                Path.of("/etc/nsswitch.conf"),
+                () -> Files.getOwner(client.directory()).getName());
         if (!process.get().isThere()) {
             throw new IOException("the client has exited, and its pid may have been reused");
         }
@@ -121,7 +122,7 @@ final class CommandProtocol {
     }
 
     private String invisible() {
-        if (settings.isInContainer() && !Confinement.seesOtherRoot(ProcFiles.PROC)) {
+        if (settings.isInContainer() && !Confinement.seesOtherRoot(LinuxProcess.PROC)) {
             return "CoreLink can't tell who you are, because its container can't see the host's processes (it was"
                     + " started without GPUs, or without --pid host). Run the command in the container instead: docker"
                     + " exec corelink corelink COMMAND";
@@ -130,10 +131,10 @@ final class CommandProtocol {
                 + " command on the host. If /proc is mounted with hidepid, CoreLink must run as root.";
     }
 
-    private Caller caller(long uid, String user, Set<Role> roles, String sudoUser) throws IOException {
+    private Caller caller(long uid, String user, Set<Role> roles, String sudoUser) {
         Optional<String> sudo = Optional.of(PrintableText.clean(sudoUser, MAX_NAME))
                 .filter(name -> uid == 0 && !name.isEmpty() && !name.equals(user));
-        return new Caller(uid, user, roles, uid == RunningProcess.ownerOf(ProcFiles.PROC.resolve("self")), sudo);
+        return new Caller(uid, user, roles, LinuxProcess.self().hasUid(uid), sudo);
     }
 
     private LocalReply run(Message message, Caller caller, AccessDecision access) throws InterruptedException {

@@ -1,10 +1,10 @@
 package org.corelink.local;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessContainer;
+import org.corelink.linux.IdMap;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.shared.Impure;
 
 /**
@@ -17,37 +17,27 @@ import org.corelink.shared.Impure;
  * @param container the one that its control group names
  */
 @Impure
-record Confinement(int pidDepth, List<String> uidMap, String root, Optional<ProcessContainer> container) {
-    private static final int DEVICE = 2;
-    private static final int SOURCE_DIRECTORY = 3;
-    private static final int MOUNT_POINT = 4;
+record Confinement(int pidDepth, IdMap uidMap, String root, Optional<ProcessContainer> container) {
 
     /** Whether the process runs where the server runs, or directly on the host. For any other, a uid doesn't name an account here. */
     static boolean sharesAccounts(Path proc, long pid) {
-        Confinement caller = of(proc.resolve(Long.toString(pid)));
-        return caller.equals(of(proc.resolve("self")))
-                || (!caller.root.isEmpty() && caller.equals(of(proc.resolve("1"))));
+        Confinement caller = of(LinuxProcess.of(proc, pid));
+        return caller.equals(of(LinuxProcess.self(proc)))
+                || (!caller.root.isEmpty() && caller.equals(of(LinuxProcess.of(proc, 1))));
     }
 
     /** Whether process 1 has another root file system. For a server in a container, this means that it sees the host's processes. */
     static boolean seesOtherRoot(Path proc) {
-        return !of(proc.resolve("1")).root.equals(of(proc.resolve("self")).root);
+        return !of(LinuxProcess.of(proc, 1)).root.equals(of(LinuxProcess.self(proc)).root);
     }
 
-    private static Confinement of(Path process) {
-        int pidDepth = ProcFiles.read(process.resolve("status"))
-                .lines()
-                .filter(line -> line.startsWith("NSpid:"))
-                .mapToInt(line -> line.strip().split("\\s++", -1).length - 1)
-                .sum();
-        List<String> uidMap = ProcFiles.read(process.resolve("uid_map")).lines().toList();
+    private static Confinement of(LinuxProcess process) {
         // The last mount on a directory hides the earlier ones.
-        String root = ProcFiles.read(process.resolve("mountinfo"))
-                .lines()
-                .map(line -> line.split(" ", MOUNT_POINT + 2))
-                .filter(fields -> fields.length > MOUNT_POINT && fields[MOUNT_POINT].equals("/"))
-                .map(fields -> fields[DEVICE] + " " + fields[SOURCE_DIRECTORY])
+        String root = process.mounts().stream()
+                .filter(mount -> mount.point().equals("/"))
+                .map(mount -> mount.device() + " " + mount.root())
                 .reduce("", (_, later) -> later);
-        return new Confinement(pidDepth, uidMap, root, ProcessContainer.outermost(process));
+        return new Confinement(
+                process.status().pidDepth(), IdMap.of(process), root, ProcessContainer.outermost(process));
     }
 }

@@ -13,9 +13,10 @@ import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.exec.ProcFiles;
-import org.corelink.exec.RunningProcess;
-import org.corelink.exec.SocketTable;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcFiles;
+import org.corelink.linux.RunningProcess;
+import org.corelink.linux.SocketTable;
 import org.corelink.shared.Impure;
 
 /** A client's connection. Clients send fields that end with a zero byte, and the server sends lines. */
@@ -54,7 +55,7 @@ public final class LocalConnection {
                         tableAddress((InetSocketAddress) socket.getLocalSocketAddress()));
         // The kernel can skip a row if other connections close while the table is being read.
         for (int attempt = 0; attempt < 3; attempt++) {
-            Optional<SocketTable.Row> found = ProcFiles.read(ProcFiles.PROC.resolve("net/tcp"))
+            Optional<SocketTable.Row> found = ProcFiles.read(LinuxProcess.PROC.resolve("net/tcp"))
                     .lines()
                     .filter(line -> line.contains(ends))
                     .flatMap(line -> SocketTable.parse(line).stream())
@@ -82,9 +83,8 @@ public final class LocalConnection {
      * open files and the connection isn't among them.
      */
     public Optional<RunningProcess> process(long pid) {
-        List<Path> files =
-                ProcFiles.openFiles(ProcFiles.PROC.resolve(Long.toString(pid))).toList();
-        boolean mayHaveSocket = files.isEmpty() || files.contains(Path.of("socket:[" + peer.inode() + "]"));
+        List<Path> files = LinuxProcess.of(pid).openFiles().toList();
+        boolean mayHaveSocket = files.isEmpty() || files.contains(peer.file());
         return RunningProcess.find(pid).filter(process -> process.uid() == uid() && mayHaveSocket);
     }
 

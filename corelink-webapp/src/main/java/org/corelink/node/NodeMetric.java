@@ -329,7 +329,7 @@ public enum NodeMetric {
 
     /** Adds a value, unless it is unknown. */
     public void put(Map<NodeMetric, Double> values, @Nullable Number value) {
-        if (value != null) {
+        if (value != null && !Double.isNaN(value.doubleValue())) {
             values.put(this, value.doubleValue());
         }
     }

@@ -1,10 +1,9 @@
 package org.corelink.server;
 
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.function.BooleanSupplier;
 import jdk.management.VirtualThreadSchedulerMXBean;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.LinuxProcess;
 
 /**
  * Adds carriers for virtual threads while all of them are blocked in the kernel, as by a data folder on a file server that does not answer.
@@ -43,13 +42,9 @@ final class CarrierWatch {
     }
 
     private static boolean isAnyRunning() {
-        return ProcFiles.list(ProcFiles.PROC.resolve("self/task"), "*").stream()
-                .map(CarrierWatch::stat)
-                .anyMatch(stat -> stat.contains("(" + CARRIER) && stat.contains(") R "));
-    }
-
-    private static String stat(Path task) {
-        return ProcFiles.read(task.resolve("stat"));
+        return LinuxProcess.self().threads().stream()
+                .flatMap(thread -> thread.stat().stream())
+                .anyMatch(stat -> stat.name().startsWith(CARRIER) && stat.state() == 'R');
     }
 
     private boolean isSaturated() {

@@ -38,13 +38,13 @@ import org.corelink.auth.pam.PamClient;
 import org.corelink.auth.pam.PamPool;
 import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.console.Console;
-import org.corelink.exec.ProcFiles;
-import org.corelink.exec.RunningProcess;
 import org.corelink.feature.display.DisplayLinks;
 import org.corelink.feature.people.LinkCommand;
 import org.corelink.feature.people.LinkHosts;
 import org.corelink.files.BlockingThreads;
 import org.corelink.files.ErrorText;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.RunningProcess;
 import org.corelink.shared.LoggedTask;
 import org.corelink.shared.StartException;
 import org.corelink.shared.TaskThread;
@@ -127,7 +127,7 @@ final class LoginService implements AutoCloseable {
     static LoginService start(ServerConfig config, Accounts accounts) throws StartException {
         try {
             LinkHosts linkHosts = linkHosts(config);
-            long uid = RunningProcess.ownerOf(ProcFiles.PROC.resolve("self"));
+            long uid = RunningProcess.ownerOf(LinuxProcess.PROC.resolve("self"));
             AccountCheck check = accounts.open(config);
             // PAM only runs in this process if a user has started it without root.
             RoleFile roles = new RoleFile(

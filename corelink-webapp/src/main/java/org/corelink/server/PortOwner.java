@@ -1,11 +1,12 @@
 package org.corelink.server;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.corelink.exec.ProcFiles;
-import org.corelink.exec.SocketTable;
+import java.util.stream.Stream;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.SocketTable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +25,13 @@ public record PortOwner(@Nullable Long pid, String command, long uid) {
 
     /** Who listens on a TCP port; empty if nobody does. */
     public static Optional<PortOwner> ofTcp(int port) {
-        return find(List.of("net/tcp", "net/tcp6"), row -> row.port() == port && row.state() == SocketTable.LISTENING);
+        return find(
+                LinuxProcess.self().network().tcp(), row -> row.port() == port && row.state() == SocketTable.LISTENING);
     }
 
     /** Who has bound a UDP port; empty if nobody has. */
     public static Optional<PortOwner> ofUdp(int port) {
-        return find(List.of("net/udp", "net/udp6"), row -> row.port() == port);
+        return find(LinuxProcess.self().network().udp(), row -> row.port() == port);
     }
 
     /** For a sentence: {@code "process 4711 (nginx -g daemon off;)"}; the program is named without its folder. */
@@ -39,33 +41,27 @@ public record PortOwner(@Nullable Long pid, String command, long uid) {
                 : "process " + pid + (command.isEmpty() ? "" : " (" + command + ")");
     }
 
-    private static Optional<PortOwner> find(List<String> tables, Predicate<SocketTable.Row> wanted) {
-        return tables.stream()
-                .flatMap(table -> SocketTable.parse(ProcFiles.read(ProcFiles.PROC.resolve(table))).stream())
-                .filter(wanted)
-                .findFirst()
-                .map(PortOwner::of);
+    private static Optional<PortOwner> find(Stream<SocketTable.Row> sockets, Predicate<SocketTable.Row> wanted) {
+        return sockets.filter(wanted).findFirst().map(PortOwner::of);
     }
 
     private static PortOwner of(SocketTable.Row row) {
-        Long pid = pidWithSocket(row.inode());
+        Long pid = pidWithSocket(row.file());
         return new PortOwner(pid, pid == null ? "" : commandOf(pid), row.uid());
     }
 
     /** Null if the process belongs to a different user. */
-    private static @Nullable Long pidWithSocket(long inode) {
-        Path socket = Path.of("socket:[" + inode + "]");
-        return ProcFiles.processes(ProcFiles.PROC).stream()
-                .filter(process -> ProcFiles.openFiles(process).anyMatch(socket::equals))
+    private static @Nullable Long pidWithSocket(Path socket) {
+        return ProcessTable.OF_HOST.scan().stream()
+                .filter(process -> process.openFiles().anyMatch(socket::equals))
                 .findFirst()
-                .map(process -> Long.valueOf(process.getFileName().toString()))
+                .map(LinuxProcess::pid)
                 .orElse(null);
     }
 
     private static String commandOf(long pid) {
-        String line = ProcFiles.read(ProcFiles.PROC.resolve(Long.toString(pid)).resolve("cmdline"))
-                .replaceFirst("^/[^\0 ]*/", "")
-                .replace('\0', ' ')
+        String line = String.join(" ", LinuxProcess.of(pid).arguments())
+                .replaceFirst("^/[^ ]*/", "")
                 .replaceAll("\\p{Cntrl}", "?")
                 .strip();
         return line.length() <= HEAD_LENGTH + TAIL_LENGTH

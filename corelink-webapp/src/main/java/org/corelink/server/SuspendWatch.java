@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.ProcFiles;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 

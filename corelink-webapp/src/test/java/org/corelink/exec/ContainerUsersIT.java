@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.ProgramResult.Ended;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.server.TestAccount;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
@@ -49,7 +50,7 @@ class ContainerUsersIT {
 
     private Path process(int pid, int parent, int owner, String group) throws IOException {
         Path folder = Files.createDirectories(proc.resolve(Integer.toString(pid)));
-        Files.writeString(folder.resolve("stat"), pid + " (python) S " + parent + " 1 1 0\n");
+        Files.writeString(folder.resolve("stat"), pid + " (python) S " + parent + " 0".repeat(20) + "\n");
         Files.writeString(folder.resolve("cgroup"), "0::" + group + "\n");
         Files.setAttribute(folder, "unix:uid", owner);
         return folder;
@@ -62,7 +63,7 @@ class ContainerUsersIT {
                         : ChildProcess.run(command, lines),
                 Runnable::run,
                 new Pods(proc));
-        return users.of(ProcessContainer.outermost(process).orElseThrow(), process);
+        return users.of(ProcessContainer.outermost(new LinuxProcess(process)).orElseThrow(), new LinuxProcess(process));
     }
 
     private void mount(Path folder) throws IOException {
@@ -115,11 +116,11 @@ class ContainerUsersIT {
     @Test
     void outsideOfContainersOnlyTheUserIdIsProof() throws IOException {
         process(6, 5, uid, "/user.slice");
-        assertThat(ProcessAccount.find(proc.resolve("6"))).contains(new ProcessUser(anna.name(), Evidence.UID));
-        assertThat(ProcessAccount.find(process(7, 6, 54_321, "/user.slice")))
+        assertThat(ProcessAccount.find(LinuxProcess.of(proc, 6))).contains(new ProcessUser(anna.name(), Evidence.UID));
+        assertThat(ProcessAccount.find(new LinuxProcess(process(7, 6, 54_321, "/user.slice"))))
                 .contains(new ProcessUser(anna.name(), Evidence.PARENT));
-        assertThat(ProcessAccount.find(
-                        process(7, 1, 61_200, "/system.slice/jupyter-" + anna.name() + "-singleuser.service")))
+        assertThat(ProcessAccount.find(new LinuxProcess(
+                        process(7, 1, 61_200, "/system.slice/jupyter-" + anna.name() + "-singleuser.service"))))
                 .contains(new ProcessUser(anna.name(), Evidence.JUPYTERHUB_NAME));
     }
 }

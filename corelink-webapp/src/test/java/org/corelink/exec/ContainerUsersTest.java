@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.exec.ProgramResult.Ended;
 import org.corelink.exec.ProgramResult.TimedOut;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.Uptime;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,8 +54,8 @@ class ContainerUsersTest {
 
     private Optional<ProcessUser> ask(ProcessContainer container) {
         ContainerUsers users = users();
-        users.of(container, process);
-        return users.of(container, process);
+        users.of(container, new LinuxProcess(process));
+        return users.of(container, new LinuxProcess(process));
     }
 
     private ContainerUsers users() {
@@ -214,15 +216,16 @@ class ContainerUsersTest {
     void dockerThatDoesNotAnswerIsAskedAgain() {
         ContainerUsers users = users();
         answer = new TimedOut(Command.of("docker"), "");
-        assertThat(users.of(DOCKER, process)).isEmpty();
+        assertThat(users.of(DOCKER, new LinuxProcess(process))).isEmpty();
         now += TimeUnit.MINUTES.toNanos(1);
         answer = new Ended(
                 Command.of("docker"), 1, "", "Cannot connect to the Docker daemon at unix:///var/run/docker.sock.");
-        assertThat(users.of(DOCKER, process)).isEmpty();
-        assertThat(users.of(DOCKER, process)).isEmpty();
+        assertThat(users.of(DOCKER, new LinuxProcess(process))).isEmpty();
+        assertThat(users.of(DOCKER, new LinuxProcess(process))).isEmpty();
         assertThat(commands).hasSize(2);
         now += TimeUnit.MINUTES.toNanos(1);
         answer("{\"name\":\"/thesis\"}");
-        assertThat(users.of(DOCKER, process)).contains(new ProcessUser("container:thesis", Evidence.NAME));
+        assertThat(users.of(DOCKER, new LinuxProcess(process)))
+                .contains(new ProcessUser("container:thesis", Evidence.NAME));
     }
 }

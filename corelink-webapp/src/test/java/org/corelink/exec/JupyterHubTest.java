@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,6 @@ class JupyterHubTest {
             throws IOException {
         Files.writeString(process.resolve("cgroup"), "0::" + group + "\n");
         Files.setAttribute(process, "unix:uid", uid);
-        assertThat(ProcessAccount.of(process)).isEqualTo(user);
+        assertThat(ProcessAccount.of(new LinuxProcess(process))).isEqualTo(user);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.linux.Mount;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -41,6 +42,7 @@ class MountedHomesTest {
         String container = Stream.of(mounts.split(";", -1))
                 .map(mount -> "90 80 " + mount + ",relatime - btrfs /dev/sda2 rw\n")
                 .collect(Collectors.joining());
-        assertThat(MountedHomes.owner(container, HOST, PASSWD)).isEqualTo(Optional.ofNullable(owner));
+        assertThat(MountedHomes.owner(Mount.parse(container), Mount.parse(HOST), PASSWD))
+                .isEqualTo(Optional.ofNullable(owner));
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.corelink.files.LongWords;
+import org.corelink.linux.LinuxProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +22,8 @@ class PodsTest {
     void aProcessIsKnownByItsPod(String distribution) throws IOException {
         KubernetesHost.make(root, distribution);
         Path process = root.resolve("proc/4711");
-        assertThat(new Pods(root).of(process)).contains("training/bert-0");
-        assertThat(ProcessContainer.of(process))
+        assertThat(new Pods(root).of(new LinuxProcess(process))).contains("training/bert-0");
+        assertThat(ProcessContainer.of(new LinuxProcess(process)))
                 .map(ProcessContainer::id)
                 .as("its container")
                 .contains("14011c7d92a9");
@@ -46,7 +47,7 @@ class PodsTest {
                 group.replace("ID", id.replace('-', group.contains(".slice") ? '_' : '-'))
                                 .replace("CONTAINER", "8618d3540ce713dd".repeat(4))
                         + "\n");
-        assertThat(new Pods(root).of(root).isPresent()).isEqualTo(isPod);
+        assertThat(new Pods(root).of(new LinuxProcess(root)).isPresent()).isEqualTo(isPod);
     }
 
     /** Its id is a hash of the file. */
@@ -55,7 +56,7 @@ class PodsTest {
         String id = "6f9b1c2d3e4f5a6b7c8d9e0f1a2b3c4d";
         Files.createDirectories(root.resolve("var/log/pods/kube-system_dcgm-ws7_" + id));
         Files.writeString(root.resolve("cgroup"), "0::/kubepods/burstable/pod" + id + "/" + "ab".repeat(32) + "\n");
-        assertThat(new Pods(root).of(root)).contains("kube-system/dcgm-ws7");
+        assertThat(new Pods(root).of(new LinuxProcess(root))).contains("kube-system/dcgm-ws7");
     }
 
     @ParameterizedTest

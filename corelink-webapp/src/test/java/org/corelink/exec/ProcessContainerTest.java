@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.corelink.linux.LinuxProcess;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +31,9 @@ class ProcessContainerTest {
     })
     void containerIsKnownByItsControlGroup(String group, String program) throws IOException {
         Files.writeString(process.resolve("cgroup"), "0::" + group.formatted(ID) + "\n");
-        assertThat(ProcessContainer.of(process).map(ProcessContainer::program).orElse(null))
+        assertThat(ProcessContainer.of(new LinuxProcess(process))
+                        .map(ProcessContainer::program)
+                        .orElse(null))
                 .isEqualTo(program);
     }
 
@@ -49,7 +52,9 @@ class ProcessContainerTest {
     })
     void outermostContainerCounts(String group, String id) throws IOException {
         Files.writeString(process.resolve("cgroup"), "1:name=systemd:" + group.formatted(ID) + "\n0::/\n");
-        assertThat(ProcessContainer.outermost(process).map(ProcessContainer::id).orElse(null))
+        assertThat(ProcessContainer.outermost(new LinuxProcess(process))
+                        .map(ProcessContainer::id)
+                        .orElse(null))
                 .isEqualTo(id);
     }
 }

@@ -9,9 +9,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import org.corelink.exec.RunningProcess;
 import org.corelink.gpu.Launcher.Evidence;
 import org.corelink.gpu.Launcher.Kind;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.RunningProcess;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +54,7 @@ class JobIdentityTest {
         Files.writeString(process.resolve("stat"), pid + " (x) S " + parent + " 0".repeat(17) + " " + pid + " 0 0\n");
         Files.writeString(process.resolve("environ"), ("HOME=/home/anna " + variables).replace(' ', '\0') + "\0");
         Files.writeString(process.resolve("cgroup"), cgroup);
-        return JobIdentity.of(process).orElseThrow();
+        return JobIdentity.of(new LinuxProcess(process)).orElseThrow();
     }
 
     private static void assertJob(JobIdentity job, String name, long launcher, Evidence evidence, Kind kind) {
@@ -205,7 +206,8 @@ class JobIdentityTest {
     void anEnvironmentThatCannotBeReadIsNoEvidence() throws IOException {
         start(11, SCRIPT, TRAINING, "");
         Files.delete(proc.resolve("11/environ"));
-        assertThat(JobIdentity.of(proc.resolve("11")).orElseThrow().number()).isNull();
+        assertThat(JobIdentity.of(LinuxProcess.of(proc, 11)).orElseThrow().number())
+                .isNull();
     }
 
     @Test

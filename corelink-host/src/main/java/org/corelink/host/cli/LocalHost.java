@@ -10,7 +10,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.auth.pam.PamCommand.ClassPathEntry;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.MulticastCheck;
@@ -29,6 +28,7 @@ import org.corelink.host.machine.HostSurvey;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.host.terminal.ConsoleClient;
 import org.corelink.host.terminal.HttpsConsoleClient;
+import org.corelink.linux.ProcFiles;
 import org.jspecify.annotations.Nullable;
 
 /** The host of this process. */

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.FstabEntry;
+import org.corelink.linux.Mount;
 
 /**
  * The file systems that this host should have and those that it has, from {@code /etc/fstab} (fstab(5)) and
@@ -16,26 +16,15 @@ import org.corelink.exec.ProcFiles;
  * @param mounted the text of the second file
  */
 record MountTable(String fstab, String mounted) {
-    /** Field of the mount point in both files, from 0. */
-    private static final int IN_FSTAB = 1;
-
-    private static final int IN_MOUNTED = 4;
 
     /** The folder at or above {@code path} on which a file system is missing; the lowest one if there are several. */
     Optional<Path> missingAbove(Path path) {
-        Set<Path> present = mountPoints(mounted, IN_MOUNTED).collect(Collectors.toSet());
-        return mountPoints(fstab, IN_FSTAB)
+        Set<Path> present = Mount.parse(mounted).stream()
+                .map(mount -> Path.of(mount.point()))
+                .collect(Collectors.toSet());
+        return FstabEntry.parse(fstab).stream()
+                .map(entry -> Path.of(entry.point()))
                 .filter(point -> path.startsWith(point) && !present.contains(point))
                 .max(Comparator.comparingInt(Path::getNameCount));
-    }
-
-    private static Stream<Path> mountPoints(String text, int field) {
-        return text.lines()
-                .map(line -> line.strip().split("[ \\t]+"))
-                .filter(fields -> fields.length > field && !fields[0].startsWith("#"))
-                .map(fields -> fields[field])
-                // Swap space has the mount point "none".
-                .filter(point -> point.startsWith("/"))
-                .map(point -> Path.of(ProcFiles.decoded(point)));
     }
 }

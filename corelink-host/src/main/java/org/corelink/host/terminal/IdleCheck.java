@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.corelink.exec.Uptime;
 import org.corelink.feature.sleep.CurrentUse;
 import org.corelink.feature.sleep.HostUse;
 import org.corelink.feature.sleep.HostUse.Kind;
@@ -18,6 +17,7 @@ import org.corelink.feature.sleep.UseHistory;
 import org.corelink.feature.sleep.WakeOnLanSetting;
 import org.corelink.files.TypedDuration;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
+import org.corelink.linux.Uptime;
 import org.corelink.shared.JsonObject;
 
 /**

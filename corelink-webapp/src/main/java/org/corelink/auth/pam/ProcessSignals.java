@@ -3,9 +3,9 @@ package org.corelink.auth.pam;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.NativeLong;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessContainer;
-import org.corelink.exec.RunningProcess;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
 /**
@@ -77,7 +77,6 @@ final class ProcessSignals implements ProcessEnder {
 
     /** In a container, the processes of people can belong to root. */
     private static boolean isInContainer(RunningProcess process) {
-        return ProcessContainer.of(ProcFiles.PROC.resolve(Long.toString(process.pid())))
-                .isPresent();
+        return ProcessContainer.of(LinuxProcess.of(process.pid())).isPresent();
     }
 }

@@ -8,7 +8,6 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.TerminalDevice;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
@@ -31,7 +30,7 @@ final class Terminals {
 
     /** Writes a message to the terminal that the user has used last. */
     static Response write(Path folder, String user, Notification message) {
-        Optional<Terminal> terminal = ProcFiles.list(folder, "[0-9]*").stream()
+        Optional<Terminal> terminal = TerminalDevice.list(folder).stream()
                 .flatMap(device -> terminal(device).stream())
                 .filter(each -> each.accepts(user))
                 .max(Comparator.comparing(each -> each.attributes().lastAccessTime()));

@@ -11,9 +11,10 @@ import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.PersonRequest;
 import org.corelink.auth.Role;
 import org.corelink.auth.pam.LoginDefinitions;
-import org.corelink.exec.RunningProcess;
 import org.corelink.feature.ending.EndedProcess.EndedLine;
 import org.corelink.feature.ending.KillRule.Verdict;
+import org.corelink.linux.AppArmor;
+import org.corelink.linux.RunningProcess;
 import org.corelink.web.ProcessLine;
 import org.jspecify.annotations.Nullable;
 

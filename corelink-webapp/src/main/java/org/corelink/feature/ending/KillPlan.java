@@ -1,6 +1,5 @@
 package org.corelink.feature.ending;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -10,14 +9,16 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessContainer;
-import org.corelink.exec.RunningProcess;
 import org.corelink.feature.ending.KillRule.Verdict;
 import org.corelink.feature.job.Job;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuProcess.Owner;
+import org.corelink.linux.AppArmor;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTree;
+import org.corelink.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
@@ -119,11 +120,12 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
                 .filter(process -> allowed.contains(Identity.of(process)))
                 .forEach(found::add);
         found.addAll(workers);
-        List<RunningProcess> children = found.stream()
-                .filter(process -> !shared.contains(process.pid()))
-                .flatMap(process -> ProcessHandle.of(process.pid()).stream())
-                .flatMap(ProcessHandle::descendants)
-                .flatMap(child -> RunningProcess.find(child.pid()).stream())
+        List<Long> roots = found.stream()
+                .map(RunningProcess::pid)
+                .filter(pid -> !shared.contains(pid))
+                .toList();
+        List<RunningProcess> children = ProcessTree.scan().below(roots, Set.of()).stream()
+                .flatMap(child -> RunningProcess.find(child).stream())
                 .filter(child -> allowed.contains(Identity.of(child)))
                 .toList();
         found.addAll(children);
@@ -131,13 +133,11 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
     }
 
     private static List<Long> ancestors(long pid) {
-        List<Long> ancestors = new ArrayList<>();
-        Optional<ProcessHandle> parent = ProcessHandle.of(pid).flatMap(ProcessHandle::parent);
-        while (parent.isPresent()) {
-            ancestors.add(parent.get().pid());
-            parent = parent.get().parent();
-        }
-        return ancestors;
+        return LinuxProcess.of(pid)
+                .withAncestors()
+                .skip(1)
+                .map(LinuxProcess::pid)
+                .toList();
     }
 
     @Impure
@@ -145,8 +145,7 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
         static Identity of(RunningProcess process) {
             return new Identity(
                     process.uid(),
-                    ProcessContainer.of(ProcFiles.PROC.resolve(Long.toString(process.pid())))
-                            .map(ProcessContainer::id));
+                    ProcessContainer.of(LinuxProcess.of(process.pid())).map(ProcessContainer::id));
         }
     }
 }

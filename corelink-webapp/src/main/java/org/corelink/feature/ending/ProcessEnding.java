@@ -14,13 +14,14 @@ import org.corelink.auth.pam.AccountCheck.UnixAccount;
 import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessUser.Evidence;
-import org.corelink.exec.RunningProcess;
 import org.corelink.feature.ending.KillRule.Verdict;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuProcess.Owner;
 import org.corelink.gpu.ProcOwners;
+import org.corelink.linux.AppArmor;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
 /**
@@ -70,7 +71,7 @@ public final class ProcessEnding {
                 .filter(process -> process.pid() == choice.pid())
                 .map(GpuProcess::owner)
                 .findFirst();
-        Owner owner = onGpu.orElseGet(() -> new ProcOwners(ProcFiles.PROC).owner(choice.pid()));
+        Owner owner = onGpu.orElseGet(() -> new ProcOwners(LinuxProcess.PROC).owner(choice.pid()));
         RunningProcess process = owner.running();
         // Otherwise this is a later process with the same id.
         boolean same = process != null && process.start() == choice.start();

@@ -1,21 +1,17 @@
 package org.corelink.feature.job;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongFunction;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessEnd;
-import org.corelink.exec.RunningProcess;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcStat;
+import org.corelink.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
 /** Asks the kernel about a process. One thread. */
 @Impure
 final class KernelWatch implements ProcessWatch {
-    // Positions in /proc/PID/stat, counted from the state.
-    private static final int THREADS = 17;
-    private static final int START = 19;
-    private static final int EXIT_STATUS = 49;
 
     private static final long MEMORY_CHECK_SECONDS = 10;
 
@@ -23,7 +19,7 @@ final class KernelWatch implements ProcessWatch {
     private static final long ZOMBIE_SECONDS = 5;
 
     private final RunningProcess process;
-    private final Path directory;
+
     private final LongFunction<String> kernelErrors;
     private final ProcessEnd end;
     private final MemoryKills memory;
@@ -35,28 +31,24 @@ final class KernelWatch implements ProcessWatch {
     KernelWatch(RunningProcess process, LongFunction<String> kernelErrors) {
         this.process = process;
         this.kernelErrors = kernelErrors;
-        directory = ProcFiles.PROC.resolve(Long.toString(process.pid()));
+
         end = ProcessEnd.of(process.pid());
         memory = MemoryKills.of(process.pid());
-        sleep = new SleepWatch(directory);
+        sleep = new SleepWatch(LinuxProcess.of(process.pid()));
     }
 
     @Override
     public Optional<Exit> poll(long uptimeSeconds) {
         // Read first: the kernel has the exit status before the process disappears.
-        String text = ProcFiles.read(directory.resolve("stat"));
-        String[] stat = text.substring(text.lastIndexOf(')') + 1).strip().split(" ", -1);
-        boolean exists = stat.length > EXIT_STATUS && stat[START].equals(Long.toString(process.start()));
-        if (exists && !(stat[0].equals("Z") && stat[THREADS].equals("1"))) {
+        Optional<ProcStat> stat = LinuxProcess.of(process.pid()).stat().filter(each -> each.start() == process.start());
+        if (stat.filter(each -> !each.isZombie() || each.threads() > 1).isPresent()) {
             observe(uptimeSeconds);
             return Optional.empty();
         }
         OptionalInt status = end.status();
-        if (exists && status.isEmpty()) {
-            // Other users read 0 here, so only another value is reliable.
-            if (!stat[EXIT_STATUS].equals("0")) {
-                status = OptionalInt.of(Integer.parseInt(stat[EXIT_STATUS]));
-            } else if (uptimeSeconds - lastAlive <= ZOMBIE_SECONDS) {
+        if (stat.isPresent() && status.isEmpty()) {
+            status = stat.get().exitStatus();
+            if (status.isEmpty() && uptimeSeconds - lastAlive <= ZOMBIE_SECONDS) {
                 return Optional.empty();
             }
         }

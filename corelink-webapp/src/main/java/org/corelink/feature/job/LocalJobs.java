@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.exec.RunningProcess;
 import org.corelink.feature.job.LocalJob.Worker;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.Launcher;
+import org.corelink.linux.RunningProcess;
 import org.corelink.node.HostReading;
 import org.corelink.node.usage.FailedProcess;
 

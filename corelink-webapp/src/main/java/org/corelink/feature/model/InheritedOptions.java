@@ -1,21 +1,19 @@
 package org.corelink.feature.model;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
 import org.corelink.files.ForeignFile;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.shared.Impure;
 
 /** Reads the settings that a model server has from its environment or its configuration file. API keys are not kept. */
 @Impure
 final class InheritedOptions {
-    private static final int MAX_BYTES = 1 << 20;
+
     private static final String API_KEY = "--api-key";
 
     /** The options that variables stand for. */
@@ -36,17 +34,15 @@ final class InheritedOptions {
 
     private InheritedOptions() {}
 
-    static EngineCommand addTo(EngineCommand command, Path process) {
+    static EngineCommand addTo(EngineCommand command, LinuxProcess process) {
         Map<String, String> options = new HashMap<>();
-        byte[] environment = ProcFiles.bytes(process.resolve("environ"), MAX_BYTES);
-        Map<String, String> variables = VARIABLES.getOrDefault(command.engine(), Map.of());
-        for (String entry : new String(environment, StandardCharsets.UTF_8).split("\0", -1)) {
-            String[] parts = entry.split("=", 2);
-            String option = variables.get(parts[0]);
-            if (option != null && parts.length == 2 && !parts[1].isEmpty()) {
-                options.putIfAbsent(option, option.equals(API_KEY) ? "set" : parts[1]);
+        Map<String, String> environment = process.environment();
+        VARIABLES.getOrDefault(command.engine(), Map.of()).forEach((name, option) -> {
+            String value = environment.getOrDefault(name, "");
+            if (!value.isEmpty()) {
+                options.put(option, option.equals(API_KEY) ? "set" : value);
             }
-        }
+        });
         Optional<String> configuration = command.option("--config")
                 .filter(_ -> command.engine() == Engine.VLLM || command.engine() == Engine.SGLANG)
                 .map(file -> read(process, file));
@@ -55,16 +51,15 @@ final class InheritedOptions {
             String option = "--" + setting.group(1).replace('_', '-');
             options.put(option, option.equals("--port") && setting.group(2) != null ? setting.group(2) : "set");
         }));
-        boolean isComplete = environment.length > 0
-                && environment.length < MAX_BYTES
-                && configuration.filter(String::isEmpty).isEmpty();
+        boolean isComplete =
+                !environment.isEmpty() && configuration.filter(String::isEmpty).isEmpty();
         return new EngineCommand(command.engine(), command.arguments(), options, isComplete);
     }
 
     /** A file as the process sees it, also in a container; empty if it is unreadable. */
-    private static String read(Path process, String file) {
+    private static String read(LinuxProcess process, String file) {
         try {
-            return ForeignFile.readOrEmpty(process.resolve(file.startsWith("/") ? "root" + file : "cwd/" + file));
+            return ForeignFile.readOrEmpty(process.resolve(file));
         } catch (InvalidPathException e) {
             return "";
         }

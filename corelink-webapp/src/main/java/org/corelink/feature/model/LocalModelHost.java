@@ -1,34 +1,32 @@
 package org.corelink.feature.model;
 
 import java.net.InetAddress;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.corelink.exec.ChildProcess;
-import org.corelink.exec.ProcFiles;
-import org.corelink.exec.RunningProcess;
 import org.corelink.feature.model.EngineApi.Answer;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcStat;
+import org.corelink.linux.RunningProcess;
+import org.corelink.linux.SchedStat;
+import org.corelink.linux.Uptime;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.shared.Impure;
 
 /** Asks the kernel and the servers. */
 @Impure
 final class LocalModelHost implements ModelHost {
-    private static final int USER_TIME = 11;
-    private static final int SYSTEM_TIME = 12;
+
     private static final int MAX_THREADS = 256;
 
-    private final ServerSearch search = new ServerSearch(ProcFiles.PROC, ChildProcess::run);
+    private final ServerSearch search = new ServerSearch(LinuxProcess.PROC, ChildProcess::run);
     private final Supplier<List<String>> clusterInterfaces;
 
     LocalModelHost(Supplier<List<String>> clusterInterfaces) {
         this.clusterInterfaces = clusterInterfaces;
-    }
-
-    private static Path directory(long pid) {
-        return ProcFiles.PROC.resolve(Long.toString(pid));
     }
 
     @Override
@@ -38,40 +36,31 @@ final class LocalModelHost implements ModelHost {
 
     @Override
     public String modelFile(long pid) {
-        return new EngineCommand(Engine.OTHER, new HostProcess(directory(pid)).arguments())
+        return new EngineCommand(Engine.OTHER, LinuxProcess.of(pid).arguments())
                 .option("--model")
                 .map(EngineCommand::fileName)
                 .orElse("");
     }
 
     @Override
-    public long cpuTicks(long pid) {
-        String stat = ProcFiles.read(directory(pid).resolve("stat"));
-        return ticks(stat, USER_TIME) + ticks(stat, SYSTEM_TIME);
-    }
-
-    private static long ticks(String stat, int place) {
-        return number(ProcFiles.field(stat, place));
-    }
-
-    private static long number(String text) {
-        return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
+    public OptionalLong cpuTicks(long pid) {
+        return LinuxProcess.of(pid).stat().stream().mapToLong(ProcStat::ticks).findFirst();
     }
 
     @Override
-    public long cpuNanos(long pid) {
-        return ProcFiles.list(directory(pid).resolve("task"), "*").stream()
+    public OptionalLong cpuNanos(long pid) {
+        return LinuxProcess.of(pid).threads().stream()
                 .limit(MAX_THREADS)
-                .mapToLong(thread ->
-                        number(ProcFiles.read(thread.resolve("schedstat")).split(" ", 2)[0]))
-                .sum();
+                .map(SchedStat::read)
+                .filter(SchedStat::isKnown)
+                .mapToLong(thread -> Math.round(thread.running() * 1e9))
+                .reduce(Long::sum);
     }
 
     @Override
     public Optional<Duration> age(long pid) {
-        long uptime = number(ProcFiles.read(ProcFiles.PROC.resolve("uptime")).split("\\.", 2)[0]);
-        return RunningProcess.find(pid)
-                .map(process -> Duration.ofSeconds(uptime).minus(process.sinceBoot()));
+
+        return RunningProcess.find(pid).map(process -> Uptime.now().minus(process.sinceBoot()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.corelink.feature.model.EngineApi.Answer;
 import org.corelink.node.usage.ServedModel.Reach;
 
@@ -30,11 +31,11 @@ interface ModelHost {
     /** The name of the model file on the command line of a process; empty if it has none. */
     String modelFile(long pid);
 
-    /** Processor time of a process since its start, in hundredths of a second; 0 if it has ended. */
-    long cpuTicks(long pid);
+    /** Processor time of a process since its start, in hundredths of a second. */
+    OptionalLong cpuTicks(long pid);
 
-    /** The same for the current threads of a process, in nanoseconds; 0 if unknown. It costs a read for each thread. */
-    long cpuNanos(long pid);
+    /** The same for the current threads of a process, in nanoseconds. It costs a read for each thread. */
+    OptionalLong cpuNanos(long pid);
 
     /** How long a process has been running; empty if it has exited. */
     Optional<Duration> age(long pid);

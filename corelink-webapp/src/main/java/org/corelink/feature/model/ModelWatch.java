@@ -12,10 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import org.corelink.exec.RunningProcess;
 import org.corelink.feature.model.Workers.Worker;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
+import org.corelink.linux.RunningProcess;
 import org.corelink.node.usage.ServedModel;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.node.usage.ServedModel.Placement;
@@ -164,9 +164,12 @@ final class ModelWatch {
         return found;
     }
 
-    /** The processor time of a process since the last look; 0 for a new one. */
+    /** The processor time of a process since the last look; 0 for one that is new or has exited. */
     private long newTicks(long pid) {
-        long now = ticks.computeIfAbsent(pid, host::cpuTicks);
-        return now - previousTicks.getOrDefault(pid, now);
+        if (!ticks.containsKey(pid)) {
+            host.cpuTicks(pid).ifPresent(now -> ticks.put(pid, now));
+        }
+        Long now = ticks.get(pid);
+        return now == null ? 0 : now - previousTicks.getOrDefault(pid, now);
     }
 }

@@ -4,12 +4,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.corelink.exec.Command;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessContainer;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonObject;
 
@@ -23,28 +23,23 @@ record PublishedPorts(ProgramRunner runner) {
     private static final String FORMAT = "{{json .NetworkSettings.Ports}}";
     private static final String PROXY = "docker-proxy";
 
-    /** An address of a network in its file {@code fib_trie}. */
-    private static final Pattern LOCAL = Pattern.compile("-- ([0-9.]++)\\s++/32 host LOCAL");
-
     /** Where this node forwards connections to a TCP port of a process in a container; empty if it does not, or if that is unknown. */
-    Optional<InetSocketAddress> of(HostProcess process, int port) throws InterruptedException {
-        Optional<ProcessContainer> container = ProcessContainer.of(process.folder());
+    Optional<InetSocketAddress> of(LinuxProcess process, int port) throws InterruptedException {
+        Optional<ProcessContainer> container = ProcessContainer.of(process);
         return container.isEmpty()
                 ? Optional.empty()
                 : of(container.get(), port).or(() -> ofProxy(process, port));
     }
 
     /** A console in a container cannot ask Docker. But Docker starts a proxy for each published port, whose command line all can read. */
-    private static Optional<InetSocketAddress> ofProxy(HostProcess process, int port) {
-        List<String> addresses = LOCAL.matcher(ProcFiles.read(process.folder().resolve("net/fib_trie")))
-                .results()
-                .map(match -> match.group(1))
-                .toList();
-        return HostProcess.all(process.folder().getParent())
-                .filter(other -> other.uid() == 0)
-                .map(HostProcess::arguments)
-                .flatMap(arguments -> forwarded(arguments, addresses, port).stream())
-                .findFirst();
+    private static Optional<InetSocketAddress> ofProxy(LinuxProcess process, int port) {
+        List<String> addresses = process.network().addresses();
+        return new ProcessTable(process.proc())
+                .scan().stream()
+                        .filter(other -> other.hasUid(0))
+                        .map(LinuxProcess::arguments)
+                        .flatMap(arguments -> forwarded(arguments, addresses, port).stream())
+                        .findFirst();
     }
 
     /** Where a program listens, if it is a proxy for this port at one of these addresses. */

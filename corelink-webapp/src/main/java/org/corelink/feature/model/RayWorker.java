@@ -4,18 +4,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.exec.ProcessContainer;
-import org.corelink.exec.SocketTable;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.SocketTable;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.shared.Impure;
 
 /** A worker of vLLM that Ray has started. Its parent is the raylet of its node, and not the server. */
 @Impure
-record RayWorker(HostProcess process) {
+record RayWorker(LinuxProcess process) {
     /** Ray names a process after its class: {@code RayWorkerWrapper}, or {@code RayWorkerProc} in newer versions of vLLM. */
     private static final String TITLE = "ray::RayWorker";
 
     /** Empty for all other programs. */
-    static Optional<RayWorker> of(HostProcess process) {
+    static Optional<RayWorker> of(LinuxProcess process) {
         return process.arguments().stream()
                 .findFirst()
                 .filter(title -> title.startsWith(TITLE))
@@ -26,9 +28,9 @@ record RayWorker(HostProcess process) {
      * Its server on this node: the server that has a connection to it. If connections are unknown, it is the only server that names Ray on
      * its command line.
      */
-    Optional<HostProcess> server() {
-        Optional<List<SocketTable.Row>> own = process.sockets();
-        List<HostProcess> servers = neighbours()
+    Optional<LinuxProcess> server() {
+        Optional<List<SocketTable.Row>> own = process.network().ownTcp();
+        List<LinuxProcess> servers = neighbours()
                 .flatMap(other -> (own.isPresent() ? connected(other, own.get()) : namingRay(other)).stream())
                 .distinct()
                 .toList();
@@ -36,8 +38,8 @@ record RayWorker(HostProcess process) {
     }
 
     /** The worker of the same raylet with the lowest id and without a server. It stands for all of them. */
-    HostProcess first() {
-        HostProcess raylet = process.parent();
+    LinuxProcess first() {
+        Optional<LinuxProcess> raylet = process.parent();
         return neighbours()
                 .filter(other -> other.parent().equals(raylet))
                 .filter(other ->
@@ -47,20 +49,22 @@ record RayWorker(HostProcess process) {
     }
 
     /** The processes of the same user in the same container. */
-    private Stream<HostProcess> neighbours() {
-        long uid = process.uid();
-        Optional<ProcessContainer> container = ProcessContainer.outermost(process.folder());
-        return HostProcess.all(process.folder().getParent())
-                .filter(other -> other.uid() == uid
-                        && ProcessContainer.outermost(other.folder()).equals(container));
+    private Stream<LinuxProcess> neighbours() {
+        long uid = process.uid().orElse(-1);
+        Optional<ProcessContainer> container = ProcessContainer.outermost(process);
+        return new ProcessTable(process.proc())
+                .scan().stream()
+                        .filter(other -> other.hasUid(uid)
+                                && ProcessContainer.outermost(other).equals(container));
     }
 
     /** The server that another process belongs to, if that process has a connection to this worker. The engine is a child of the server. */
-    private static Optional<HostProcess> connected(HostProcess other, List<SocketTable.Row> own) {
-        return Stream.of(other, other.parent())
+    private static Optional<LinuxProcess> connected(LinuxProcess other, List<SocketTable.Row> own) {
+        return other.withAncestors()
+                .limit(2)
                 .filter(each -> vllm(each).isPresent())
                 .reduce((_, parent) -> parent)
-                .filter(_ -> other.sockets().orElse(List.of()).stream()
+                .filter(_ -> other.network().ownTcp().orElse(List.of()).stream()
                         .anyMatch(theirs -> own.stream().anyMatch(row -> areEnds(row, theirs))));
     }
 
@@ -68,7 +72,7 @@ record RayWorker(HostProcess process) {
         return first.port() == second.remotePort() && first.remotePort() == second.port();
     }
 
-    private static Optional<HostProcess> namingRay(HostProcess other) {
+    private static Optional<LinuxProcess> namingRay(LinuxProcess other) {
         return vllm(other)
                 .filter(command -> command.option("--distributed-executor-backend")
                                 .filter("ray"::equals)
@@ -77,7 +81,7 @@ record RayWorker(HostProcess process) {
                 .map(_ -> other);
     }
 
-    private static Optional<EngineCommand> vllm(HostProcess process) {
-        return process.command().filter(command -> command.engine() == Engine.VLLM);
+    private static Optional<EngineCommand> vllm(LinuxProcess process) {
+        return EngineCommand.of(process.arguments()).filter(command -> command.engine() == Engine.VLLM);
     }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.corelink.feature.model.ServerReport.Loaded;
 import org.corelink.node.usage.ServedModel.Access;
@@ -30,7 +31,7 @@ final class ServerLog {
     private Optional<ServerReport> last = Optional.empty();
     private boolean isResponding;
     private long askedNanos;
-    private long cpuNanos;
+    private OptionalLong cpuNanos = OptionalLong.empty();
     private Optional<String> swappedName = Optional.empty();
 
     ServerLog(ModelHost host, ModelServer server) {
@@ -61,9 +62,9 @@ final class ServerLog {
 
     /** Whether the server process may have handled a request since the last call. */
     boolean hasComputed() {
-        long before = cpuNanos;
+        long before = cpuNanos.orElse(0);
         cpuNanos = host.cpuNanos(endpoint.server().process().pid());
-        return cpuNanos == 0 || cpuNanos < before || cpuNanos - before >= REQUEST_NANOS;
+        return cpuNanos.stream().allMatch(now -> now < before || now - before >= REQUEST_NANOS);
     }
 
     /** Asks a router whether it responds, and whether it requires a key. */

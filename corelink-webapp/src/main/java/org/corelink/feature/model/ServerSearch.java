@@ -1,17 +1,17 @@
 package org.corelink.feature.model;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.corelink.exec.ProgramRunner;
-import org.corelink.exec.RunningProcess;
-import org.corelink.exec.SocketTable;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.RunningProcess;
+import org.corelink.linux.SocketTable;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.shared.Impure;
 
@@ -21,7 +21,6 @@ import org.corelink.shared.Impure;
  */
 @Impure
 final class ServerSearch {
-    private static final String NETWORK = "net/tcp";
 
     /** Programs that listen on behalf of a server somewhere else. */
     private static final Set<String> TUNNELS = Set.of("ssh", "autossh", "socat", "kubectl");
@@ -35,16 +34,17 @@ final class ServerSearch {
     }
 
     /** A process with the command line of a server. */
-    private record Candidate(HostProcess process, EngineCommand command) {}
+    private record Candidate(LinuxProcess process, EngineCommand command) {}
 
     /** The server that has started a process, or is the process; empty for all other programs. */
     Optional<ModelServer> find(long pid) throws InterruptedException {
-        HostProcess process = new HostProcess(proc.resolve(Long.toString(pid)));
+        LinuxProcess process = LinuxProcess.of(proc, pid);
         Optional<RayWorker> worker = RayWorker.of(process);
         List<Candidate> chain = worker.flatMap(RayWorker::server)
                 .orElse(process)
-                .withParents()
-                .flatMap(each -> each.command().map(command -> new Candidate(each, command)).stream())
+                .withAncestors()
+                .flatMap(each ->
+                        EngineCommand.of(each.arguments()).map(command -> new Candidate(each, command)).stream())
                 .toList();
         List<Candidate> servers = chain.stream()
                 .filter(each -> each.command.engine() != Engine.LLAMA_SWAP)
@@ -66,7 +66,7 @@ final class ServerSearch {
     }
 
     private Optional<ModelServer> server(Candidate found, Optional<ModelServer> router) throws InterruptedException {
-        Candidate server = new Candidate(found.process, InheritedOptions.addTo(found.command, found.process.folder()));
+        Candidate server = new Candidate(found.process, InheritedOptions.addTo(found.command, found.process));
         Optional<InetSocketAddress> socket = server.command.isHeadless() ? Optional.empty() : socket(server);
         return RunningProcess.find(server.process.pid())
                 .map(process -> new ModelServer(process, server.command, socket, router));
@@ -75,7 +75,7 @@ final class ServerSearch {
     /** Where the server listens on this node. */
     private Optional<InetSocketAddress> socket(Candidate server) throws InterruptedException {
         Optional<InetSocketAddress> listening = listening(server);
-        if (listening.isEmpty() || sharesNetwork(server.process.folder(), proc.resolve("self"))) {
+        if (listening.isEmpty() || server.process.network().isSharedWith(LinuxProcess.self(proc))) {
             return listening;
         }
         // A published port does not lead to the loopback address of a container.
@@ -86,10 +86,10 @@ final class ServerSearch {
 
     /** Where the server listens in its network: on the port of its settings, or on its only one. */
     private Optional<InetSocketAddress> listening(Candidate server) {
-        Optional<List<SocketTable.Row>> own = server.process.sockets();
-        long uid = server.process.uid();
+        Optional<List<SocketTable.Row>> own = server.process.network().ownTcp();
+        long uid = server.process.uid().orElse(-1);
         List<InetSocketAddress> sockets = own.map(List::stream)
-                .orElseGet(() -> server.process.network().filter(row -> row.uid() == uid))
+                .orElseGet(() -> server.process.network().tcp().filter(row -> row.uid() == uid))
                 .filter(row -> row.state() == SocketTable.LISTENING)
                 .map(row -> new InetSocketAddress(row.address(), row.port()))
                 .sorted(Comparator.comparingInt(socket -> rank(socket.getAddress())))
@@ -133,16 +133,17 @@ final class ServerSearch {
     }
 
     private boolean hasRival(Candidate server, int port) {
-        long uid = server.process.uid();
+        long uid = server.process.uid().orElse(-1);
         boolean isNamed = server.command.port().isPresent();
-        return HostProcess.all(proc)
-                .filter(other -> other.uid() == uid && mayListen(other, port, isNamed))
-                .filter(other -> !other.equals(server.process) && !isFork(other, server.process))
-                .anyMatch(other -> sharesNetwork(other.folder(), server.process.folder()));
+        return new ProcessTable(proc)
+                .scan().stream()
+                        .filter(other -> other.hasUid(uid) && mayListen(other, port, isNamed))
+                        .filter(other -> !other.equals(server.process) && !isFork(other, server.process))
+                        .anyMatch(other -> other.network().isSharedWith(server.process));
     }
 
     /** A server that names the port has it in preference to programs that only might use it. */
-    private static boolean mayListen(HostProcess other, int port, boolean mustName) {
+    private static boolean mayListen(LinuxProcess other, int port, boolean mustName) {
         List<String> arguments = other.arguments();
         boolean isTunnel = !arguments.isEmpty()
                 && TUNNELS.contains(EngineCommand.fileName(arguments.getFirst()))
@@ -155,20 +156,7 @@ final class ServerSearch {
     }
 
     /** Workers can have the command line of their server, and all helpers of LM Studio look like it. */
-    private static boolean isFork(HostProcess other, HostProcess server) {
-        return other.withParents().anyMatch(server::equals);
-    }
-
-    /** Whether two processes are in the same network namespace. */
-    private static boolean sharesNetwork(Path first, Path second) {
-        // Only root may read the link ns/net of other users. Each network has a file of its own for its sockets, which
-        // all can examine.
-        try {
-            return Files.getAttribute(first.resolve(NETWORK), "unix:ino")
-                    .equals(Files.getAttribute(second.resolve(NETWORK), "unix:ino"));
-        } catch (IOException e) {
-            // It has just ended.
-            return false;
-        }
+    private static boolean isFork(LinuxProcess other, LinuxProcess server) {
+        return other.withAncestors().anyMatch(server::equals);
     }
 }

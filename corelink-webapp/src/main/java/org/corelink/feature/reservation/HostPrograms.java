@@ -1,10 +1,8 @@
 package org.corelink.feature.reservation;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -13,13 +11,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessContainer;
-import org.corelink.exec.RunningProcess;
-import org.corelink.exec.Uptime;
 import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
+import org.corelink.linux.HostCounters;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.RunningProcess;
+import org.corelink.linux.Uptime;
 
 /**
  * Finds what a program has left running when its first process has ended.
@@ -44,9 +44,7 @@ final class HostPrograms implements Programs {
     /** A container that sees more GPUs than those of the program begins to use them in this time, or is no part of it. */
     private static final Duration LOADING = Duration.ofMinutes(10);
 
-    private static final int MAX_BYTES = 1 << 20;
-
-    private final Path proc;
+    private final ProcessTable table;
     private final DeviceNodes devices;
     private final Runnable onFound;
 
@@ -56,14 +54,14 @@ final class HostPrograms implements Programs {
      * @param onFound called after each search
      */
     HostPrograms(Path root, Runnable onFound) {
-        this.proc = root.resolve("proc");
+        this.table = ProcessTable.under(root);
         this.devices = new DeviceNodes(root);
         this.onFound = onFound;
     }
 
     @Override
     public String boot() {
-        return ProcFiles.read(proc.resolve("sys/kernel/random/boot_id")).strip();
+        return new HostCounters(table.proc()).bootId();
     }
 
     @Override
@@ -88,8 +86,8 @@ final class HostPrograms implements Programs {
 
     /** The oldest process that certainly belongs to the program or, without one, that perhaps does. */
     private Optional<Successor> search(Search search) {
-        return ProcFiles.processes(proc).stream()
-                .flatMap(folder -> search.look(folder).stream())
+        return table.scan().stream()
+                .flatMap(source -> search.look(source).stream())
                 .min(Comparator.comparing((Successor found) -> !found.isCertain())
                         .thenComparingLong(found -> found.process().start()));
     }
@@ -110,35 +108,33 @@ final class HostPrograms implements Programs {
             own = devices.byFile(lease.of(gpus)).keySet();
         }
 
-        Optional<Successor> look(Path folder) {
-            return RunningProcess.find(Long.parseLong(String.valueOf(folder.getFileName())))
+        Optional<Successor> look(LinuxProcess source) {
+            return RunningProcess.find(source.pid())
                     .filter(process -> process.start() >= lease.start() && !waiting.contains(process))
-                    .flatMap(process -> look(folder, process));
+                    .flatMap(process -> look(source, process));
         }
 
-        private Optional<Successor> look(Path folder, RunningProcess process) {
-            Map<String, String> environment = environment(folder);
+        private Optional<Successor> look(LinuxProcess source, RunningProcess process) {
+            Map<String, String> environment = source.environment();
             String run = environment.get(Lease.RUN);
             if (run != null) {
-                return run.equals(lease.run()) && !AGENTS.contains(name(folder))
+                return run.equals(lease.run()) && !AGENTS.contains(source.name())
                         ? Optional.of(new Successor(process, true))
                         : Optional.empty();
             }
-            boolean isInContainer = ProcessContainer.of(folder).isPresent();
+            boolean isInContainer = ProcessContainer.of(source).isPresent();
             if (!isInContainer && process.uid() != lease.process().uid()) {
                 return Optional.empty();
             }
-            String parent = parent(folder);
+            LinuxProcess parent = source.parent().orElse(table.get(0));
             if (environment.isEmpty()) {
                 // This console may not read it, so each program without a parent can be the one.
-                boolean isAlone = parent.equals("1") || SERVERS.contains(name(proc.resolve(parent)));
+                boolean isAlone = parent.pid() == 1 || SERVERS.contains(parent.name());
                 return isAlone && isYoung(process, LOADING)
                         ? Optional.of(new Successor(process, false))
                         : Optional.empty();
             }
-            return isInContainer
-                    ? container(folder, process)
-                    : served(process, isTold(environment), name(proc.resolve(parent)));
+            return isInContainer ? container(source, process) : served(process, isTold(environment), parent.name());
         }
 
         /** Only the command itself can have asked a server without its variables. */
@@ -157,10 +153,10 @@ final class HostPrograms implements Programs {
                             && name.getValue().equals(environment.get(name.getKey())));
         }
 
-        private Optional<Successor> container(Path folder, RunningProcess process) {
-            Path root = folder.resolve("root");
+        private Optional<Successor> container(LinuxProcess source, RunningProcess process) {
+
             Set<String> seen = all.stream()
-                    .filter(file -> Files.exists(root.resolve(file.substring(1))))
+                    .filter(file -> Files.exists(source.resolve(file)))
                     .collect(Collectors.toCollection(HashSet::new));
             boolean isOnlyOwn = own.containsAll(seen);
             seen.retainAll(own);
@@ -172,26 +168,5 @@ final class HostPrograms implements Programs {
         private boolean isYoung(RunningProcess process, Duration age) {
             return now.minus(process.sinceBoot()).compareTo(age) < 0;
         }
-    }
-
-    private static Map<String, String> environment(Path folder) {
-        String text = new String(ProcFiles.bytes(folder.resolve("environ"), MAX_BYTES), StandardCharsets.ISO_8859_1);
-        return Arrays.stream(text.split("\0", -1))
-                .filter(entry -> entry.indexOf('=') > 0)
-                .map(entry -> entry.split("=", 2))
-                .collect(Collectors.toMap(entry -> entry[0], entry -> entry[1], (first, _) -> first));
-    }
-
-    private static String name(Path folder) {
-        return ProcFiles.read(folder.resolve("comm")).strip();
-    }
-
-    private static String parent(Path folder) {
-        return ProcFiles.read(folder.resolve("status"))
-                .lines()
-                .filter(line -> line.startsWith("PPid:"))
-                .map(line -> line.replaceAll("\\D", ""))
-                .findFirst()
-                .orElse("0");
     }
 }

@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import org.corelink.exec.RunningProcess;
 import org.corelink.gpu.Gpu;
+import org.corelink.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.jspecify.annotations.Nullable;
 

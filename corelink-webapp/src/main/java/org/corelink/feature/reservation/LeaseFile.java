@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.exec.RunningProcess;
 import org.corelink.files.StateFile;
+import org.corelink.linux.RunningProcess;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRules;
-import org.corelink.exec.Uptime;
+import org.corelink.linux.Uptime;
 import org.corelink.local.ClientTerminal;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.search.Query;

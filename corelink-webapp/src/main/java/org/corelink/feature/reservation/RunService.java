@@ -19,15 +19,15 @@ import org.corelink.auth.AuditLog.AuditEvent;
 import org.corelink.auth.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessAccount;
-import org.corelink.exec.RunningProcess;
-import org.corelink.exec.Uptime;
 import org.corelink.feature.reservation.ReservationService.Accounts;
 import org.corelink.files.ShellWord;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.RunningProcess;
+import org.corelink.linux.Uptime;
 import org.corelink.local.LocalCommand;
 import org.corelink.local.LocalConnection;
 import org.corelink.node.label.Maintenance;
@@ -101,8 +101,7 @@ final class RunService {
         RunQuestion question = RunQuestion.read(connection.input());
         RunningProcess process = process(question, connection);
         String user = Objects.requireNonNullElse(
-                ProcessAccount.of(ProcFiles.PROC.resolve(Long.toString(process.pid()))),
-                Long.toString(connection.uid()));
+                ProcessAccount.of(LinuxProcess.of(process.pid())), Long.toString(connection.uid()));
         GpuSearch search = new GpuSearch(question.query(), user, view);
         connection.awaitTurn();
         GpuRequest request = request(question, process, search, connection.arrival());

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.feature.sleep.HostUse.Kind;
 import org.corelink.files.ForeignFile;
-import org.corelink.node.system.LoginRecord;
+import org.corelink.linux.LoginRecord;
 import org.corelink.shared.Impure;
 
 /** What a command can see of the use of its host by itself, without the delay of the server's {@link UseHistory}. One thread. */

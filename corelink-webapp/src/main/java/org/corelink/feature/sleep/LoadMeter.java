@@ -10,8 +10,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.corelink.exec.ProcFiles;
 import org.corelink.feature.sleep.HostUse.Kind;
+import org.corelink.linux.CpuTimes;
+import org.corelink.linux.HostCounters;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcStat;
 import org.corelink.shared.Impure;
 
 /**
@@ -20,15 +23,8 @@ import org.corelink.shared.Impure;
  */
 @Impure
 final class LoadMeter {
-    private static final int SECTOR_BYTES = 512;
 
-    /** user, nice, system, irq and softirq in {@code /proc/stat}. Steal time is the load of other VMs. */
-    private static final int[] BUSY_TICKS = {1, 2, 3, 6, 7};
-
-    /** utime, stime, cutime and cstime in {@code /proc/self/stat}, counted from the state. */
-    private static final int[] OWN_TICKS = {11, 12, 13, 14};
-
-    private final Path proc;
+    private final HostCounters counters;
     private final Duration window;
     private final Deque<Sample> samples = new ArrayDeque<>();
 
@@ -62,7 +58,7 @@ final class LoadMeter {
      * @param window the shortest time over which load is averaged
      */
     LoadMeter(Path root, Duration window) {
-        proc = root.resolve("proc");
+        counters = HostCounters.under(root);
         this.window = window;
     }
 
@@ -100,48 +96,20 @@ final class LoadMeter {
 
     private Map<Key, Long> read() throws IOException {
         Map<Key, Long> values = new LinkedHashMap<>();
-        String own = ProcFiles.readOrThrow(proc.resolve("self/stat"));
-        long ownTicks = sum(columns(own.substring(own.lastIndexOf(')') + 1)), OWN_TICKS);
-        String cpu =
-                ProcFiles.readOrThrow(proc.resolve("stat")).lines().findFirst().orElse("");
-        values.put(new Key(Counter.CPU_TICKS, ""), sum(columns(cpu), BUSY_TICKS) - ownTicks);
-        for (String line :
-                ProcFiles.readOrThrow(proc.resolve("diskstats")).lines().toList()) {
-            List<String> disk = columns(line);
-            long bytes = sum(disk, 5, 9) * SECTOR_BYTES;
-            values.put(new Key(Counter.DISK_BYTES, disk.get(2)), bytes);
-            values.put(new Key(Counter.DISK_MILLIS, disk.get(2)), sum(disk, 12));
-        }
-        for (String line :
-                ProcFiles.readOrThrow(proc.resolve("net/dev")).lines().skip(2).toList()) {
-            List<String> link = columns(line);
-            long bytes = sum(link, 1, 9);
-            if (!link.getFirst().equals("lo")) {
-                values.put(new Key(Counter.NETWORK_BYTES, link.getFirst()), bytes);
-            }
-        }
+        ProcStat own = LinuxProcess.self(counters.proc())
+                .stat()
+                .orElseThrow(() -> new IOException("CoreLink's own CPU time is unknown"));
+        CpuTimes cpu = counters.cpuTimes().orElseThrow(() -> new IOException("the CPU times are unknown"));
+        values.put(new Key(Counter.CPU_TICKS, ""), cpu.busy() - own.ticks() - own.childTicks());
+        counters.disks().forEach((name, disk) -> {
+            values.put(
+                    new Key(Counter.DISK_BYTES, name),
+                    disk.bytes().in() + disk.bytes().out());
+            values.put(new Key(Counter.DISK_MILLIS, name), disk.busyMillis());
+        });
+        counters.interfaces()
+                .forEach((name, bytes) -> values.put(new Key(Counter.NETWORK_BYTES, name), bytes.in() + bytes.out()));
+        values.remove(new Key(Counter.NETWORK_BYTES, "lo"));
         return values;
-    }
-
-    private static List<String> columns(String line) {
-        List<String> columns = new ArrayList<>();
-        for (String word : line.strip().replace(':', ' ').split(" ", -1)) {
-            if (!word.isEmpty()) {
-                columns.add(word);
-            }
-        }
-        return columns;
-    }
-
-    private static long sum(List<String> columns, int... positions) throws IOException {
-        long sum = 0;
-        try {
-            for (int position : positions) {
-                sum += Long.parseUnsignedLong(columns.get(position));
-            }
-        } catch (NumberFormatException | IndexOutOfBoundsException e) {
-            throw new IOException("unexpected line in /proc: " + String.join(" ", columns), e);
-        }
-        return sum;
     }
 }

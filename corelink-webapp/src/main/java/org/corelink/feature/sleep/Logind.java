@@ -1,18 +1,15 @@
 package org.corelink.feature.sleep;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
 import org.corelink.feature.sleep.HostUse.Kind;
-import org.corelink.files.ForeignFile;
+import org.corelink.linux.LogindFiles;
+import org.corelink.linux.ProcessTable;
 import org.corelink.shared.Impure;
 
 /**
@@ -30,7 +27,11 @@ record Logind(Path root) {
     private static final Set<String> STAY_ON = Set.of("shutdown", "sleep", "idle");
 
     Path sessionDirectory() {
-        return root.resolve("run/systemd/sessions");
+        return files().sessionDirectory();
+    }
+
+    private LogindFiles files() {
+        return new LogindFiles(root.resolve("run"));
     }
 
     /**
@@ -47,7 +48,7 @@ record Logind(Path root) {
             return List.of(HostUse.unknown("desktop sessions are not visible without systemd-logind"));
         }
         return HostUse.read("login sessions", () -> {
-            Map<String, Map<String, String>> sessions = read(sessionDirectory());
+            Map<String, Map<String, String>> sessions = files().sessions();
             sessions.keySet().forEach(onSession);
             return sessions.entrySet().stream()
                     .filter(session -> isUser(session.getValue()) && !isOver(session.getValue()))
@@ -61,24 +62,19 @@ record Logind(Path root) {
                 || session.getOrDefault("SERVICE", "").equals("sshd");
     }
 
-    /** A session is "closing" after the logout while its processes run on, such as tmux. logind sometimes misses their exit. */
+    /** logind sometimes misses the exit of the last process of a closing session. */
     private boolean isOver(Map<String, String> session) {
         String scope = session.get("SCOPE");
         return scope != null
-                && isClosing(session)
-                && ProcFiles.processes(root.resolve("proc")).stream()
-                        .noneMatch(process ->
-                                ProcFiles.beginning(process.resolve("cgroup")).contains("/" + scope));
-    }
-
-    private static boolean isClosing(Map<String, String> session) {
-        return session.getOrDefault("STATE", "").equals("closing");
+                && LogindFiles.isClosing(session)
+                && ProcessTable.under(root).recent().stream()
+                        .noneMatch(process -> process.cgroups().isInUnit(scope));
     }
 
     private static HostUse describeSession(String id, Map<String, String> session) {
         return new HostUse(
                 Kind.SESSION,
-                (isClosing(session) ? "processes left from " : "") + session.getOrDefault("USER", "a user")
+                (LogindFiles.isClosing(session) ? "processes left from " : "") + session.getOrDefault("USER", "a user")
                         + "'s login session " + id + " (" + session.getOrDefault("SERVICE", "unknown service") + ")");
     }
 
@@ -86,7 +82,7 @@ record Logind(Path root) {
     List<HostUse> locks() {
         return HostUse.read(
                 "inhibitor locks",
-                () -> read(root.resolve("run/systemd/inhibit")).values().stream()
+                () -> files().locks().stream()
                         .filter(lock -> !lock.getOrDefault("MODE", "").equals("delay"))
                         .filter(lock -> Arrays.stream(
                                         lock.getOrDefault("WHAT", "shutdown").split(":", -1))
@@ -96,29 +92,5 @@ record Logind(Path root) {
                                 "an inhibitor lock held by " + lock.getOrDefault("WHO", "an unknown process") + " ("
                                         + lock.getOrDefault("WHY", "no reason given") + ")"))
                         .toList());
-    }
-
-    /** Whether a file name is the id of a session or lock. The pipes ({@code 7.ref}) and temporary files ({@code .#7x}) have a dot. */
-    static boolean isId(String name) {
-        return !name.contains(".");
-    }
-
-    /** The fields of each file, by id. */
-    private static Map<String, Map<String, String>> read(Path directory) throws IOException {
-        Map<String, Map<String, String>> files = new TreeMap<>();
-        for (Path file : ForeignFile.list(directory, "*")) {
-            String id = String.valueOf(file.getFileName());
-            if (isId(id)) {
-                ForeignFile.read(file).ifPresent(text -> files.put(id, fields(text)));
-            }
-        }
-        return files;
-    }
-
-    private static Map<String, String> fields(String text) {
-        return text.lines()
-                .map(line -> line.split("=", 2))
-                .filter(pair -> pair.length == 2)
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, _) -> first));
     }
 }

@@ -3,10 +3,10 @@ package org.corelink.feature.sleep;
 import java.nio.file.Path;
 import java.util.List;
 import org.corelink.exec.Command;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.feature.sleep.HostUse.Kind;
+import org.corelink.linux.ProcessTable;
 import org.corelink.shared.Impure;
 
 /**
@@ -21,9 +21,8 @@ record SlurmQueue(Path root, ProgramRunner programs) {
             Command.of("squeue", "--all", "--noheader", "--nodelist=localhost", "--format=%i");
 
     List<HostUse> jobs() throws InterruptedException {
-        boolean isComputeNode = ProcFiles.processes(root.resolve("proc")).stream()
-                .anyMatch(
-                        process -> ProcFiles.beginning(process.resolve("comm")).equals("slurmd\n"));
+        boolean isComputeNode = ProcessTable.under(root).scan().stream()
+                .anyMatch(process -> process.name().equals("slurmd"));
         if (!isComputeNode) {
             return List.of();
         }

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.corelink.feature.sleep.HostUse.Kind;
 import org.corelink.files.FileErrors;
+import org.corelink.linux.LogindFiles;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
 import org.jspecify.annotations.Nullable;
@@ -94,7 +95,7 @@ final class UseWatch implements AutoCloseable {
         for (WatchEvent<?> event : events) {
             String name = String.valueOf(event.context());
             boolean isMissed = event.kind().equals(StandardWatchEventKinds.ENTRY_DELETE)
-                    && Logind.isId(name)
+                    && LogindFiles.isId(name)
                     && !knownSessions.remove(name);
             if (isMissed || event.kind().equals(StandardWatchEventKinds.OVERFLOW)) {
                 uses.add(new HostUse(Kind.SESSION, "a brief login session"));

@@ -11,9 +11,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessAccount;
 import org.corelink.feature.sleep.HostUse.Kind;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcStat;
+import org.corelink.linux.ProcessTable;
 import org.corelink.shared.Impure;
 
 /**
@@ -28,21 +30,16 @@ final class UserProcesses {
     /** With cgroup v2, a slurmstepd without a job is always running. */
     private static final Pattern STEP_TITLE = Pattern.compile("slurmstepd: \\[([^.\\]]{1,40}).{0,200}");
 
-    /** Positions in {@code stat}, after the name. */
-    private static final int STATE = 0;
-
-    private static final int TERMINAL = 4;
-
     private static final int PTS_MAJOR = 136;
 
     private final Path root;
-    private final Path proc;
-    private Set<Path> irrelevant = Set.of();
+    private final ProcessTable table;
+    private Set<LinuxProcess> irrelevant = Set.of();
 
     /** Reads under {@code root}, which is {@code /} outside tests. */
     UserProcesses(Path root) {
         this.root = root;
-        proc = root.resolve("proc");
+        table = ProcessTable.under(root);
     }
 
     List<HostUse> scan() {
@@ -55,15 +52,15 @@ final class UserProcesses {
     }
 
     private List<HostUse> read() throws IOException {
-        List<Path> processes = ProcFiles.processes(proc);
-        if (processes.isEmpty() || ProcFiles.beginning(proc.resolve("1/stat")).isEmpty()) {
+        List<LinuxProcess> processes = table.recent();
+        if (processes.isEmpty() || !table.showsOtherUsers()) {
             return List.of(HostUse.unknown("other users' processes are hidden (run CoreLink as root)"));
         }
         List<HostUse> found = new ArrayList<>();
-        Set<Path> skipped = new HashSet<>();
-        for (Path process : processes) {
-            String stat = irrelevant.contains(process) ? "" : ProcFiles.beginning(process.resolve("stat"));
-            if (isRelevant(stat)) {
+        Set<LinuxProcess> skipped = new HashSet<>();
+        for (LinuxProcess process : processes) {
+            ProcStat stat = irrelevant.contains(process) ? null : process.stat().orElse(null);
+            if (stat != null && isRelevant(stat)) {
                 use(process, stat).ifPresent(found::add);
             } else {
                 skipped.add(process);
@@ -73,15 +70,13 @@ final class UserProcesses {
         return found;
     }
 
-    private static boolean isRelevant(String stat) {
-        String name = name(stat);
-        return !name.isEmpty()
-                && !ProcFiles.field(stat, STATE).equals("Z")
-                && (name.startsWith("sshd") || name.equals("slurmstepd") || terminal(stat) != 0);
+    private static boolean isRelevant(ProcStat stat) {
+        return !stat.isZombie()
+                && (stat.name().startsWith("sshd") || stat.name().equals("slurmstepd") || stat.terminal() != 0);
     }
 
-    private Optional<HostUse> use(Path process, String stat) throws IOException {
-        String name = name(stat);
+    private Optional<HostUse> use(LinuxProcess process, ProcStat stat) throws IOException {
+        String name = stat.name();
         if (name.equals("slurmstepd")) {
             return title(process, STEP_TITLE).map(job -> new HostUse(Kind.JOB, "Slurm job " + job));
         }
@@ -90,49 +85,30 @@ final class UserProcesses {
         }
         // A login prompt has a terminal too, but no process below login.
         boolean isUser = hasPseudoTerminal(stat)
-                || name(ProcFiles.beginning(ProcFiles.parent(process).resolve("stat")))
-                        .equals("login");
+                || process.parent()
+                        .flatMap(LinuxProcess::stat)
+                        .filter(parent -> parent.name().equals("login"))
+                        .isPresent();
         return isUser ? Optional.of(describeTerminal(process, name)) : Optional.empty();
     }
 
-    private static HostUse describeTerminal(Path process, String name) {
+    private static HostUse describeTerminal(LinuxProcess process, String name) {
         String user = Objects.requireNonNullElse(ProcessAccount.of(process), "a user");
-        return new HostUse(
-                Kind.SESSION, user + "'s terminal session (" + name + ", PID " + process.getFileName() + ")");
+        return new HostUse(Kind.SESSION, user + "'s terminal session (" + name + ", PID " + process.pid() + ")");
     }
 
     /** The terminal of a service started with {@code docker run -t} is not in the host's {@code /dev/pts}. */
-    private boolean hasPseudoTerminal(String stat) {
-        int device = terminal(stat);
+    private boolean hasPseudoTerminal(ProcStat stat) {
+        int device = stat.terminal();
         int major = (device >> 8) & 0xfff;
         int minor = (device & 0xff) | ((device >>> 12) & 0xfff00);
         return major == PTS_MAJOR && Files.exists(root.resolve("dev/pts/" + minor));
     }
 
     /** The first group of the process title, if it matches. */
-    private static Optional<String> title(Path process, Pattern pattern) throws IOException {
-        String title;
-        try {
-            title = ProcFiles.readOrThrow(process.resolve("cmdline"));
-        } catch (IOException e) {
-            if (Files.notExists(process)) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-        Matcher matcher = pattern.matcher(title.replace('\0', ' ').strip());
+    private static Optional<String> title(LinuxProcess process, Pattern pattern) throws IOException {
+        Matcher matcher =
+                pattern.matcher(String.join(" ", process.argumentsOrThrow()).strip());
         return matcher.matches() ? Optional.of(matcher.group(1)) : Optional.empty();
-    }
-
-    private static String name(String stat) {
-        int start = stat.indexOf('(');
-        int end = stat.lastIndexOf(')');
-        return start < 0 || end < start ? "" : stat.substring(start + 1, end);
-    }
-
-    /** The device number of the controlling terminal; 0 for none. */
-    private static int terminal(String stat) {
-        String number = ProcFiles.field(stat, TERMINAL);
-        return number.isEmpty() ? 0 : (int) Long.parseLong(number);
     }
 }

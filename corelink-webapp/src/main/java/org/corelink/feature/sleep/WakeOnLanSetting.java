@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.exec.Command;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.node.machine.HardwareAddresses;
@@ -38,7 +37,7 @@ public record WakeOnLanSetting(Path root, ProgramRunner programs) {
      */
     public Optional<WakeRisk> problem(List<String> interfaces) throws InterruptedException {
         List<WakeRisk> problems = new ArrayList<>();
-        for (String card : cards(interfaces)) {
+        for (String card : HardwareAddresses.under(root).cardNames(interfaces)) {
             Optional<WakeRisk> problem = problem(card, ethtool(card));
             if (problem.isEmpty()) {
                 return problem;
@@ -51,19 +50,6 @@ public record WakeOnLanSetting(Path root, ProgramRunner programs) {
                         "the cluster doesn't use any of its physical network interfaces, so Wake-on-LAN can't"
                                 + " reach it",
                         false)));
-    }
-
-    /** A bridge, bond or VLAN has no setting of its own. */
-    private List<String> cards(List<String> interfaces) {
-        Path net = root.resolve("sys/class/net");
-        HardwareAddresses addresses = new HardwareAddresses(net);
-        List<String> used = addresses.of(interfaces);
-        return ProcFiles.list(net, "*").stream()
-                .filter(device -> Files.exists(device.resolve("device")))
-                .map(device -> String.valueOf(device.getFileName()))
-                .filter(name -> addresses.of(List.of(name)).stream().anyMatch(used::contains))
-                .sorted()
-                .toList();
     }
 
     /** The PATH of cron has no {@code /usr/sbin}. */

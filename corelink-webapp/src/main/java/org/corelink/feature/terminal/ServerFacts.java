@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.corelink.console.EncryptionStatus;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.shared.Impure;
 
 /**
@@ -42,11 +42,7 @@ public record ServerFacts(
             // too.
             boolean isMainProcess =
                     Long.toString(ProcessHandle.current().pid()).equals(System.getenv("SYSTEMD_EXEC_PID"));
-            return isMainProcess
-                            || ProcFiles.read(ProcFiles.PROC.resolve("self/cgroup"))
-                                    .contains("/corelink.service\n")
-                    ? SERVICE
-                    : SERVE;
+            return isMainProcess || LinuxProcess.self().cgroups().isInUnit("corelink.service") ? SERVICE : SERVE;
         }
     }
 

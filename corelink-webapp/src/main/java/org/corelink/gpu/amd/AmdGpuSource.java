@@ -9,12 +9,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.GpuSource;
 import org.corelink.gpu.GpuSurroundings;
 import org.corelink.gpu.KnownCards;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcFiles;
 import org.corelink.shared.Impure;
 
 /** GPUs of AMD, read from {@code /sys}: no library and no program is needed. One thread. */
@@ -48,7 +49,7 @@ public final class AmdGpuSource implements GpuSource {
     public static GpuSource ofThisHost() {
         return new AmdGpuSource(
                 Path.of("/sys"),
-                ProcFiles.PROC,
+                LinuxProcess.PROC,
                 AmdNames.OF_HOST,
                 GpuSurroundings.ofThisHost(DRIVER),
                 System::nanoTime);

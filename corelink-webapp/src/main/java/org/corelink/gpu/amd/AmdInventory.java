@@ -11,6 +11,7 @@ import org.corelink.gpu.GpuSurroundings;
 import org.corelink.gpu.PcieLink;
 import org.corelink.gpu.PcieLink.PcieLinks;
 import org.corelink.gpu.SysfsPcie;
+import org.corelink.linux.HostCounters;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,7 @@ record AmdInventory(GpuSurroundings surroundings, AmdNames names, Path sys, Path
         Attributes module = new Attributes(sys.resolve("module/amdgpu"));
         String version = module.text("version");
         // The driver of the kernel has no version of its own.
-        String driver = version.isEmpty() ? new Attributes(proc).text("sys/kernel/osrelease") : version;
+        String driver = version.isEmpty() ? new HostCounters(proc).kernelRelease() : version;
         return new GpuIdentity(
                 busId,
                 UNIQUE_ID.matcher(id).matches() ? "GPU-" + id : null,

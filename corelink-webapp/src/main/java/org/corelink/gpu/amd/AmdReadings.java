@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.GpuInventory.PowerLimits;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.RuntimePower;
 import org.corelink.gpu.SysfsPcie;
 import org.corelink.gpu.ThrottleReason;
+import org.corelink.linux.ProcFiles;
 import org.jspecify.annotations.Nullable;
 
 /**

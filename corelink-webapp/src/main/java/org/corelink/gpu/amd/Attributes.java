@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.GpuMetric;
+import org.corelink.linux.ProcFiles;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.ProcFiles;
 import org.jspecify.annotations.Nullable;
 
 /** Programs that compute by ROCm, as the kernel lists them. It knows GPUs by numbers of its own. One thread. */
@@ -37,7 +37,7 @@ final class ComputeProcesses {
             return Map.of(0L, List.of(new Use(0, "", null)));
         }
         Map<Long, List<Use>> uses = new HashMap<>();
-        for (Path process : ProcFiles.processes(kfd.resolve("proc"))) {
+        for (Path process : ProcFiles.list(kfd.resolve("proc"), "[0-9]*")) {
             long pid = Long.parseLong(String.valueOf(process.getFileName()));
             uses.put(pid, uses(pid, process, cards));
         }

@@ -9,9 +9,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.SysfsPcie;
 import org.corelink.gpu.amd.ComputeProcesses.Use;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcFiles;
+import org.corelink.linux.ProcessTable;
 
 /**
  * Programs that draw, or compute by Vulkan or OpenCL: the kernel describes their memory with their open files. Only root sees the files
@@ -58,14 +60,14 @@ record DrawingProcesses(Path proc) {
 
     /** The clients by the id of their process. Reads the open files of all processes, which takes some milliseconds. */
     Map<Long, Set<Client>> list() {
-        return ProcFiles.processes(proc).stream()
-                .filter(process -> ProcFiles.openFiles(process).anyMatch(file -> file.startsWith(DEVICES)))
-                .collect(Collectors.toMap(
-                        process -> Long.valueOf(String.valueOf(process.getFileName())), DrawingProcesses::clients));
+        return new ProcessTable(proc)
+                .recent().stream()
+                        .filter(process -> process.openFiles().anyMatch(file -> file.startsWith(DEVICES)))
+                        .collect(Collectors.toMap(LinuxProcess::pid, DrawingProcesses::clients));
     }
 
-    private static Set<Client> clients(Path process) {
-        return ProcFiles.list(process.resolve("fdinfo"), "*").stream()
+    private static Set<Client> clients(LinuxProcess process) {
+        return ProcFiles.list(process.directory().resolve("fdinfo"), "*").stream()
                 .flatMap(file -> Client.of(ProcFiles.beginning(file)).stream())
                 .collect(Collectors.toSet());
     }

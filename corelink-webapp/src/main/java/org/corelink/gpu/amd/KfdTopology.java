@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.ProcFiles;
 
 /**
  * The GPUs as the kernel lists them for ROCm. It has an entry for each partition of a GPU.

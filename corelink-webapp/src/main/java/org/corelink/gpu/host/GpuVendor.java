@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.ChosenGpuSource;
 import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
@@ -31,6 +30,7 @@ import org.corelink.gpu.nvml.NvmlGpuSource;
 import org.corelink.gpu.nvml.SleepingGpus;
 import org.corelink.gpu.nvml.UnlistedProcesses;
 import org.corelink.gpu.smi.NvidiaSmiGpuSource;
+import org.corelink.linux.ProcFiles;
 import org.corelink.shared.Impure;
 
 /** The vendors whose GPUs CoreLink reads. A host numbers its GPUs in this order. */

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.ProcFiles;
 import org.corelink.shared.Impure;
 
 /**

@@ -5,11 +5,12 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.Availability;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.GpuSource;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcFiles;
 import org.corelink.shared.Impure;
 
 /**
@@ -37,7 +38,7 @@ public final class DriverUpdate implements GpuSource {
 
     /** Samples {@code source}, whose library this process has loaded. */
     public DriverUpdate(GpuSource source) {
-        this(source, ProcFiles.PROC.resolve("self/maps"), Path.of("/sys/module/nvidia/version"));
+        this(source, LinuxProcess.PROC.resolve("self/maps"), Path.of("/sys/module/nvidia/version"));
     }
 
     DriverUpdate(GpuSource source, Path loadedFiles, Path moduleVersion) {

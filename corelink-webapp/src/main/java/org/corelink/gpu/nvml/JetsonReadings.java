@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.GpuSource;
+import org.corelink.linux.ProcFiles;
 
 /**
  * Completes the GPU of a Jetson. Its driver, nvgpu, reports utilization and temperature only in {@code /sys}, and returns an empty process

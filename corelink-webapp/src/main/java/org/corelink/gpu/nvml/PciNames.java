@@ -3,8 +3,8 @@ package org.corelink.gpu.nvml;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.GpuInventory;
+import org.corelink.linux.ProcFiles;
 
 /** Names an NVIDIA GPU without asking the driver, from the table that {@code lspci} uses. */
 final class PciNames {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
 import org.corelink.gpu.GpuInventory;
@@ -23,6 +22,7 @@ import org.corelink.gpu.GpuSource;
 import org.corelink.gpu.PcieLink.PcieLinks;
 import org.corelink.gpu.RuntimePower;
 import org.corelink.gpu.SysfsPcie;
+import org.corelink.linux.ProcFiles;
 
 /**
  * Lets NVIDIA GPUs sleep, as they do in laptops. NVML and nvidia-smi wake all GPUs, so the driver is left alone while every GPU is asleep

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
@@ -15,6 +14,8 @@ import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.GpuSource;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
 
 /**
  * Finds the processes on a GPU whose memory is in use although the driver lists none. Only root sees the open files of others. All
@@ -33,17 +34,17 @@ public final class UnlistedProcesses implements GpuSource {
     private static final Path COMPUTING = Path.of("/dev/nvidia-uvm");
 
     private final GpuSource source;
-    private final Path proc;
+    private final ProcessTable table;
     private final DeviceNodes devices;
     private final LongFunction<GpuProcess.Owner> owners;
 
     private int untilNextLook;
-    private List<Path> computing = List.of();
+    private List<LinuxProcess> computing = List.of();
 
     /** Completes {@code source} by the processes of the host with this root folder, which is {@code /} outside tests. */
     public UnlistedProcesses(GpuSource source, Path root, LongFunction<GpuProcess.Owner> owners) {
         this.source = source;
-        this.proc = root.resolve("proc");
+        this.table = ProcessTable.under(root);
         this.devices = new DeviceNodes(root);
         this.owners = owners;
     }
@@ -57,8 +58,8 @@ public final class UnlistedProcesses implements GpuSource {
         }
         if (untilNextLook-- <= 0) {
             untilNextLook = SAMPLES_BETWEEN_LOOKS;
-            computing = ProcFiles.processes(proc).stream()
-                    .filter(process -> ProcFiles.openFiles(process).anyMatch(COMPUTING::equals))
+            computing = table.recent().stream()
+                    .filter(process -> process.openFiles().anyMatch(COMPUTING::equals))
                     .toList();
         }
         Set<Long> listed = sample.gpus().stream()
@@ -92,9 +93,9 @@ public final class UnlistedProcesses implements GpuSource {
         }
         Path device = Path.of(file.get());
         List<GpuProcess> found = new ArrayList<>();
-        for (Path process : computing) {
-            long pid = Long.parseLong(process.getFileName().toString());
-            if (!listed.contains(pid) && ProcFiles.openFiles(process).anyMatch(device::equals)) {
+        for (LinuxProcess process : computing) {
+            long pid = process.pid();
+            if (!listed.contains(pid) && process.openFiles().anyMatch(device::equals)) {
                 found.add(new GpuProcess(pid, GpuProcess.Type.COMPUTE, null, owners.apply(pid)));
             }
         }

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.KernelFiles;
+import org.corelink.linux.ProcFiles;
 import org.corelink.shared.Impure;
 
 /** Finds the running pods by their cgroups, which the kubelet removes when a pod ends. Works with any {@code cgroupRoot}. One thread. */
@@ -56,7 +56,7 @@ final class PodCgroups {
         Set<String> uids = new HashSet<>();
         for (Path parent : parents) {
             addPods(parent, uids);
-            for (Path qosClass : KernelFiles.directories(parent, "*{burstable,besteffort}{,.slice}")) {
+            for (Path qosClass : ProcFiles.directories(parent, "*{burstable,besteffort}{,.slice}")) {
                 addPods(qosClass, uids);
             }
         }
@@ -77,7 +77,7 @@ final class PodCgroups {
     private static void search(Path cgroup, int depth, List<Path> found) throws IOException {
         List<Path> children;
         try {
-            children = KernelFiles.directories(cgroup, "*");
+            children = ProcFiles.directories(cgroup, "*");
         } catch (AccessDeniedException e) {
             // Not the kubelet's: everyone can read those.
             return;
@@ -93,7 +93,7 @@ final class PodCgroups {
     }
 
     private static void addPods(Path parent, Set<String> uids) throws IOException {
-        for (Path cgroup : KernelFiles.directories(parent, "*pod*")) {
+        for (Path cgroup : ProcFiles.directories(parent, "*pod*")) {
             Matcher pod = POD.matcher(String.valueOf(cgroup.getFileName()));
             if (pod.matches()) {
                 uids.add(pod.group(1) != null ? pod.group(1) : pod.group(2).replace('_', '-'));

@@ -18,11 +18,12 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.exec.Pods;
-import org.corelink.exec.RootProcesses;
-import org.corelink.exec.RootProcesses.Daemon;
 import org.corelink.files.ForeignFile;
 import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.RootProcesses;
 import org.corelink.node.kubernetes.DeviceCheckpoint.Entry;
 import org.corelink.node.reservation.AllocationSource;
 import org.corelink.node.reservation.Allocations;
@@ -63,7 +64,7 @@ public final class PodGpus implements AllocationSource {
         this.clock = clock;
         // The kubelet's --root-dir doesn't move this file.
         this.checkpoint = root.resolve("var/lib/kubelet/device-plugins/kubelet_internal_checkpoint");
-        this.kubelets = new RootProcesses(root.resolve("proc"), KUBELETS);
+        this.kubelets = new RootProcesses(ProcessTable.under(root), KUBELETS);
         this.cgroups = new PodCgroups(root);
         this.pods = new Pods(root);
     }
@@ -75,7 +76,7 @@ public final class PodGpus implements AllocationSource {
 
     @Override
     public Allocations read(List<Gpu> gpus, boolean skipCache) throws IOException {
-        List<Daemon> running = kubelets.scan();
+        List<LinuxProcess> running = kubelets.scan(skipCache);
         if (running.isEmpty() && Files.notExists(root.resolve("var/lib/kubelet"))) {
             return Allocations.NO_SCHEDULER;
         }
@@ -101,7 +102,7 @@ public final class PodGpus implements AllocationSource {
     }
 
     /** A kubelet always creates the directory, but writes the file only once a device plugin has registered. */
-    private boolean isCheckpointExpected(List<Daemon> running) throws IOException {
+    private boolean isCheckpointExpected(List<LinuxProcess> running) throws IOException {
         Path directory = checkpoint.resolveSibling(".");
         if (Files.notExists(directory)) {
             return !running.isEmpty();
@@ -110,9 +111,9 @@ public final class PodGpus implements AllocationSource {
                 && !cgroups.running().map(Set::isEmpty).orElse(running.isEmpty());
     }
 
-    private Path stateDirectory(List<Daemon> running) throws IOException {
+    private Path stateDirectory(List<LinuxProcess> running) throws IOException {
         Optional<String> option =
-                running.isEmpty() ? Optional.empty() : running.getFirst().option("--root-dir");
+                running.isEmpty() ? Optional.empty() : RootProcesses.option(running.getFirst(), "--root-dir");
         return root.resolve(option.filter(path -> path.startsWith("/"))
                 .orElse("/var/lib/kubelet")
                 .substring(1));

@@ -11,8 +11,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
-import org.corelink.exec.Uptime;
+import org.corelink.linux.HostCounters;
+import org.corelink.linux.Uptime;
 import org.corelink.shared.PrivateFile;
 
 /**
@@ -33,7 +33,6 @@ public final class RestartNotice {
 
     private static final int MAX_BYTES = 100;
     private static final String NUMBER = "[0-9]{1,15}";
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
 
     private RestartNotice() {}
 
@@ -116,7 +115,9 @@ public final class RestartNotice {
     }
 
     private static String boot() throws IOException {
-        return ProcFiles.readOrThrow(BOOT).strip();
+        return Optional.of(HostCounters.OF_HOST.bootId())
+                .filter(id -> !id.isEmpty())
+                .orElseThrow(() -> new IOException("the boot ID can't be read"));
     }
 
     private static String bootOrEmpty() {

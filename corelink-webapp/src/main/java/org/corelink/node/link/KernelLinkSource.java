@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.ProcFiles;
 import org.corelink.node.link.LinkSettings.LinkQuery;
 import org.corelink.node.link.NetworkLink.Duplex;
 import org.corelink.node.link.NetworkLink.LinkSource;

@@ -14,11 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.exec.Command;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.files.TimedReads;
+import org.corelink.linux.HostCounters;
+import org.corelink.linux.LoginRecord;
+import org.corelink.linux.ProcFiles;
 import org.corelink.node.machine.PreviousBoot.End;
-import org.corelink.node.system.LoginRecord;
 import org.corelink.shared.PrintableText;
 
 /**
@@ -35,8 +36,6 @@ record BootRecords(Path root, ProgramRunner programs) {
 
     private static final Pattern CRASH = Pattern.compile(
             "(?:Kernel panic - not syncing|BUG:|Oops|general protection fault|Unable to handle)[^\\n]*");
-
-    private static final Pattern START = Pattern.compile("(?m)^btime [0-9]{1,12}$");
 
     /** The log breaks off before these messages if there was no shutdown. Each session of a user ends with similar ones. */
     private static final Pattern SHUTDOWN = Pattern.compile("systemd-shutdown\\[1\\]|systemd\\[1\\]:"
@@ -95,8 +94,7 @@ record BootRecords(Path root, ProgramRunner programs) {
 
     /** When the present boot began. */
     static Optional<Instant> start(Path root) {
-        return first(START, ProcFiles.read(root.resolve("proc/stat")))
-                .map(line -> Instant.ofEpochSecond(Long.parseLong(line.substring("btime ".length()))));
+        return HostCounters.under(root).bootTime();
     }
 
     private static Optional<String> first(Pattern pattern, String text) {

@@ -5,9 +5,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import org.corelink.exec.ChildProcess;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.files.StateFile;
+import org.corelink.linux.HostCounters;
 import org.corelink.node.machine.PreviousBoot.End;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,7 @@ public final class BootWatch implements AutoCloseable {
         this.programs = programs;
         this.clock = clock;
         file = new StateFile(data.resolve("boot"), MAX_BYTES, "the cause of the next reboot will be unknown");
-        boot = ProcFiles.read(root.resolve("proc/sys/kernel/random/boot_id")).strip();
+        boot = HostCounters.under(root).bootId();
     }
 
     public static BootWatch ofThisHost(Path data) {

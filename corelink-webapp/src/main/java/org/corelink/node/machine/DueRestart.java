@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.corelink.exec.ProcFiles;
 import org.corelink.files.ForeignFile;
+import org.corelink.linux.ProcFiles;
 
 /**
  * Packages that need a restart of the host.

@@ -1,10 +1,11 @@
 package org.corelink.node.machine;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.ProcFiles;
 
 /**
  * Finds the hardware addresses (MAC) of network cards.
@@ -24,6 +25,22 @@ public record HardwareAddresses(Path net) {
                 .flatMap(name -> cards(net.resolve(name), LAYERS))
                 .map(HardwareAddresses::address)
                 .distinct()
+                .toList();
+    }
+
+    /** Those of the host with this root directory, which is {@code /} outside tests. */
+    public static HardwareAddresses under(Path root) {
+        return new HardwareAddresses(root.resolve("sys/class/net"));
+    }
+
+    /** The names of the cards behind these interfaces. */
+    public List<String> cardNames(List<String> interfaces) {
+        List<String> used = of(interfaces);
+        return ProcFiles.list(net, "*").stream()
+                .filter(device -> Files.exists(device.resolve("device")))
+                .map(device -> String.valueOf(device.getFileName()))
+                .filter(name -> of(List.of(name)).stream().anyMatch(used::contains))
+                .sorted()
                 .toList();
     }
 

@@ -1,5 +1,6 @@
 package org.corelink.node.machine;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -7,9 +8,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.LogindFiles;
 import org.corelink.shared.EnumWords;
 
 /**
@@ -58,7 +59,6 @@ public enum HostTrait {
     private static final List<String> FOLDERS =
             List.of("usr/bin", "usr/sbin", "bin", "sbin", "usr/lib/systemd/system", "lib/systemd/system", "var/log");
 
-    private static final Pattern GRAPHICAL = Pattern.compile("(?m)^TYPE=(?:x11|wayland|mir)$");
     private static final String ROOT_USER = "root";
 
     private final String file;
@@ -93,11 +93,10 @@ public enum HostTrait {
         }
         Set<HostTrait> traits = EnumSet.noneOf(HostTrait.class);
         Arrays.stream(values()).filter(trait -> trait.isFileIn(root)).forEach(traits::add);
-        if (ProcFiles.list(root.resolve("run/systemd/sessions"), "*").stream()
-                .anyMatch(session -> GRAPHICAL.matcher(ProcFiles.read(session)).find())) {
+        if (hasDesktop(root)) {
             traits.add(DESKTOP);
         }
-        if (ProcFiles.read(root.resolve("proc/self/cgroup")).contains("/corelink.service")) {
+        if (LinuxProcess.self(root.resolve("proc")).cgroups().isInUnit("corelink.service")) {
             traits.add(SERVICE);
         } else if (!user.equals(ROOT_USER)) {
             traits.add(USER);
@@ -125,5 +124,15 @@ public enum HostTrait {
         return !file.isEmpty()
                 && FOLDERS.stream()
                         .anyMatch(folder -> Files.exists(root.resolve(folder).resolve(file)));
+    }
+
+    private static boolean hasDesktop(Path root) {
+        try {
+            return new LogindFiles(root.resolve("run"))
+                    .sessions().values().stream().anyMatch(LogindFiles::isGraphical);
+        } catch (IOException e) {
+            // The advice for a desktop, to reboot instead of resetting the GPU, works on any node.
+            return true;
+        }
     }
 }

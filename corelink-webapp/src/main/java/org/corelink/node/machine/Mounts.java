@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.corelink.exec.ProcFiles;
 import org.corelink.files.TimedReads;
 import org.corelink.files.UnansweredException;
+import org.corelink.linux.Mount;
+import org.corelink.linux.ProcFiles;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
-import org.corelink.node.machine.MountTable.Mount;
 
 /**
  * Local disks and network file systems. A call to a network file system can block for ever if its server is gone, so each file system has a
@@ -62,7 +62,7 @@ final class Mounts {
     List<Disk> disks() {
         List<Disk> disks = new ArrayList<>();
         List<Mount> timedOut = new ArrayList<>();
-        for (Mount mount : MountTable.disks(mounts())) {
+        for (Mount mount : FileSystems.disks(mounts())) {
             try {
                 TimedReads.call(Path.of(mount.point()), () -> disk(mount)).ifPresent(disks::add);
             } catch (UnansweredException e) {
@@ -76,7 +76,7 @@ final class Mounts {
     }
 
     private List<Mount> mounts() {
-        return MountTable.parse(ProcFiles.read(table));
+        return Mount.parse(ProcFiles.read(table));
     }
 
     private static Optional<Disk> disk(Mount mount) throws IOException {
@@ -101,7 +101,7 @@ final class Mounts {
     /** Those that have not answered since an earlier call. Asks the others again. */
     List<HangingMount> hanging() {
         List<Mount> network = mounts().stream()
-                .filter(mount -> mount.isNetwork() || unresponsive.contains(mount))
+                .filter(mount -> FileSystems.isNetwork(mount) || unresponsive.contains(mount))
                 .toList();
         requests.keySet().retainAll(network.stream().map(Mount::point).toList());
         return network.stream()

@@ -1,13 +1,11 @@
 package org.corelink.node.slurm;
 
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -36,10 +34,9 @@ final class BatchEnvironment {
      * The allocation; empty if the program has cleared or overwritten Slurm's variables.
      *
      * @param id from the job's cgroup
-     * @param environment as in {@code /proc/PID/environ}
+     *
      */
-    static Optional<SlurmJob> parse(String id, String user, String environment) {
-        Map<String, String> variables = variables(environment);
+    static Optional<SlurmJob> parse(String id, String user, Map<String, String> variables) {
         String ownId = variables.getOrDefault("SLURM_JOB_ID", "");
         String name = name(ownId, variables);
         String node = variables.get("SLURMD_NODENAME");
@@ -75,13 +72,5 @@ final class BatchEnvironment {
         boolean isTask = Stream.of(id, array, task).allMatch(NUMBER.asMatchPredicate())
                 && Long.parseLong(array) <= Long.parseLong(id);
         return isTask ? array + "_" + task : id;
-    }
-
-    /** The variables in the text of {@code /proc/PID/environ}. */
-    static Map<String, String> variables(String environment) {
-        return Arrays.stream(environment.split("\0", -1))
-                .filter(variable -> variable.contains("="))
-                .map(variable -> variable.split("=", 2))
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, _) -> first));
     }
 }

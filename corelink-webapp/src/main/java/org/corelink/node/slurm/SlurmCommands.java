@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.corelink.exec.Command;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
+import org.corelink.linux.HostCounters;
 import org.corelink.node.slurm.ScontrolOutput.NodeUsage;
 import org.corelink.shared.PrintableText;
 
@@ -29,8 +29,7 @@ record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) {
         }
         if (name.isEmpty()) {
             // A dynamic node isn't in slurm.conf.
-            name = ProcFiles.read(slurm.root().resolve("proc/sys/kernel/hostname"))
-                    .split("[.\\s]", 2)[0];
+            name = HostCounters.under(slurm.root()).hostname().split("[.\\s]", 2)[0];
         }
         if (!NODE_NAME.matcher(name).matches()) {
             throw new IOException("this node's Slurm name is unknown");

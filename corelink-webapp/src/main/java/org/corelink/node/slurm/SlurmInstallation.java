@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
-import org.corelink.exec.RootProcesses.Daemon;
 import org.corelink.files.FileErrors;
 import org.corelink.files.ForeignFile;
 import org.corelink.files.TimedReads;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.RootProcesses;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
@@ -48,7 +48,7 @@ record SlurmInstallation(
      * @param environment of this process
      * @param slurmd null if it isn't running
      */
-    static SlurmInstallation find(Path root, Map<String, String> environment, @Nullable Daemon slurmd)
+    static SlurmInstallation find(Path root, Map<String, String> environment, @Nullable LinuxProcess slurmd)
             throws IOException {
         List<String> commands = new ArrayList<>();
         List<String> files = new ArrayList<>();
@@ -57,15 +57,14 @@ record SlurmInstallation(
         if (program != null && String.valueOf(program.getFileName()).matches("slurmd(?:-wlm)?")) {
             Path prefix = program.resolveSibling("..").normalize();
             commands.add(prefix.resolve("bin").toString());
-            slurmd.option("-f").ifPresent(files::add);
-            String variables = ProcFiles.read(slurmd.directory().resolve("environ"));
-            files.add(BatchEnvironment.variables(variables).getOrDefault("SLURM_CONF", ""));
+            RootProcesses.option(slurmd, "-f").ifPresent(files::add);
+            files.add(slurmd.environment().getOrDefault("SLURM_CONF", ""));
             files.add(prefix.resolve("etc/slurm.conf").toString());
         }
         commands.addAll(List.of(environment.getOrDefault("PATH", "/usr/bin"), "/opt/slurm/bin"));
         files.add(environment.getOrDefault("SLURM_CONF", ""));
         DIRECTORIES.forEach(directory -> files.add(directory + "/slurm.conf"));
-        String node = slurmd == null ? null : slurmd.option("-N").orElse(null);
+        String node = slurmd == null ? null : RootProcesses.option(slurmd, "-N").orElse(null);
         return new SlurmInstallation(root, String.join(":", commands), firstExisting(root, files), node);
     }
 

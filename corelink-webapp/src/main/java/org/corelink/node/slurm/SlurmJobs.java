@@ -13,11 +13,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.corelink.exec.ProgramRunner;
-import org.corelink.exec.RootProcesses;
-import org.corelink.exec.RootProcesses.Daemon;
 import org.corelink.files.FileErrors;
 import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.RootProcesses;
 import org.corelink.node.reservation.AllocationSource;
 import org.corelink.node.reservation.Allocations;
 import org.corelink.node.reservation.Reservation;
@@ -55,7 +56,7 @@ public final class SlurmJobs implements AllocationSource {
         this.environment = environment;
         this.runner = runner;
         this.clock = clock;
-        this.daemons = new RootProcesses(root.resolve("proc"), NODE_DAEMON + "|" + SlurmProcesses.STEP_DAEMON);
+        this.daemons = new RootProcesses(ProcessTable.under(root), NODE_DAEMON + "|" + SlurmProcesses.STEP_DAEMON);
         this.processes = new SlurmProcesses(root);
     }
 
@@ -66,9 +67,9 @@ public final class SlurmJobs implements AllocationSource {
 
     @Override
     public Allocations read(List<Gpu> gpus, boolean skipCache) throws IOException, InterruptedException {
-        List<Daemon> running = daemons.scan();
+        List<LinuxProcess> running = daemons.scan(skipCache);
         Map<String, LocalJob> local = processes.jobs(running);
-        Daemon slurmd = running.stream()
+        LinuxProcess slurmd = running.stream()
                 .filter(daemon -> daemon.name().equals(NODE_DAEMON))
                 .findFirst()
                 .orElse(null);

@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.KernelFiles;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessAccount;
-import org.corelink.exec.RootProcesses.Daemon;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcFiles;
+import org.corelink.linux.ProcessTable;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the jobs that have processes on this node. Jobs can't hide from this: it uses Slurm's cgroups and step daemons. */
@@ -53,7 +53,7 @@ final class SlurmProcesses {
     }
 
     /** The jobs by ID, given the running daemons of Slurm. */
-    Map<String, LocalJob> jobs(List<Daemon> daemons) throws IOException {
+    Map<String, LocalJob> jobs(List<LinuxProcess> daemons) throws IOException {
         Map<String, LocalJob> jobs = new TreeMap<>();
         Set<String> inCgroups = new HashSet<>();
         for (Path cgroup : find(root, JOBS)) {
@@ -63,13 +63,13 @@ final class SlurmProcesses {
                 inCgroups.addAll(own);
             }
         }
-        for (Daemon daemon : daemons) {
-            if (daemon.name().equals(STEP_DAEMON) && !inCgroups.contains(daemon.pid())) {
-                Matcher title = TITLE.matcher(String.join(" ", daemon.arguments()));
+        for (LinuxProcess daemon : daemons) {
+            if (daemon.name().equals(STEP_DAEMON) && !inCgroups.contains(Long.toString(daemon.pid()))) {
+                Matcher title = TITLE.matcher(String.join(" ", daemon.argumentsOrThrow()));
                 if (title.lookingAt()) {
                     jobs.computeIfAbsent(title.group(1), _ -> new LocalJob(new HashSet<>(), null))
                             .daemons()
-                            .add(daemon.pid());
+                            .add(Long.toString(daemon.pid()));
                 }
             }
         }
@@ -77,7 +77,7 @@ final class SlurmProcesses {
     }
 
     private static boolean hasTasks(Path job) throws IOException {
-        for (Path step : KernelFiles.directories(job, "step_*")) {
+        for (Path step : ProcFiles.directories(job, "step_*")) {
             if (!processes(find(step, TASKS)).isEmpty()) {
                 return true;
             }
@@ -93,9 +93,11 @@ final class SlurmProcesses {
         Path cgroup = job.cgroup();
         for (Path step : cgroup == null ? List.<Path>of() : find(cgroup, WHOLE_JOB_STEPS)) {
             for (String pid : processes(find(step, TASKS))) {
-                Path process = root.resolve("proc").resolve(pid);
-                if (job.daemons().contains(ProcFiles.parentIn(KernelFiles.read(process.resolve("stat"))))) {
-                    String environment = KernelFiles.read(process.resolve("environ"));
+                LinuxProcess process = ProcessTable.under(root).get(Long.parseLong(pid));
+                if (process.parent()
+                        .filter(parent -> job.daemons().contains(Long.toString(parent.pid())))
+                        .isPresent()) {
+                    Map<String, String> environment = process.environmentOrThrow();
                     return Optional.ofNullable(ProcessAccount.of(process))
                             .flatMap(user -> BatchEnvironment.parse(id, user, environment));
                 }
@@ -107,7 +109,7 @@ final class SlurmProcesses {
     private static Set<String> processes(List<Path> cgroups) throws IOException {
         Set<String> pids = new HashSet<>();
         for (Path cgroup : cgroups) {
-            KernelFiles.read(cgroup.resolve("cgroup.procs")).lines().forEach(pids::add);
+            ProcFiles.readUnlessGone(cgroup.resolve("cgroup.procs")).lines().forEach(pids::add);
         }
         return pids;
     }
@@ -122,7 +124,7 @@ final class SlurmProcesses {
                 for (Path parent : found) {
                     next.addAll(
                             level.contains("*")
-                                    ? KernelFiles.directories(parent, level)
+                                    ? ProcFiles.directories(parent, level)
                                     : List.of(parent.resolve(level)));
                 }
                 found = next;

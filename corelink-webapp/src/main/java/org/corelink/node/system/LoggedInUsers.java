@@ -1,13 +1,12 @@
 package org.corelink.node.system;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.LoginRecord;
+import org.corelink.linux.LogindFiles;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
@@ -25,12 +24,8 @@ record LoggedInUsers(Path run, Path proc) {
 
     private static final int MOST_ENTRIES = 4_096;
 
-    /** A terminal or a desktop, as opposed to services and greeters. Since systemd 256, root has the class {@code user-early}. */
-    private static final Pattern PERSON = Pattern.compile(
-            "(?s)(?=.*^CLASS=user(?:-[a-z-]+)?$)(?=.*^TYPE=(?:tty|x11|wayland|mir)$).*", Pattern.MULTILINE);
-
-    private static final Pattern CLOSING = Pattern.compile("^STATE=closing$", Pattern.MULTILINE);
-    private static final Pattern UID = Pattern.compile("^UID=([0-9]{1,10})$", Pattern.MULTILINE);
+    /** The session class of people, as opposed to services and greeters. Since systemd 256, root has the class {@code user-early}. */
+    private static final Pattern PERSON = Pattern.compile("user(?:-[a-z-]++)?");
 
     /** Null if this host has neither, as in some containers. */
     @Nullable
@@ -38,8 +33,8 @@ record LoggedInUsers(Path run, Path proc) {
         try {
             return (int) LoginRecord.newest(run.resolve("utmp"), MOST_ENTRIES).stream()
                     // A session that was not closed properly stays in the file.
-                    .filter(entry ->
-                            entry.type() == SESSION && Files.exists(proc.resolve(Integer.toString(entry.process()))))
+                    .filter(entry -> entry.type() == SESSION
+                            && LinuxProcess.of(proc, entry.process()).exists())
                     .map(LoginRecord::user)
                     .distinct()
                     .count();
@@ -50,16 +45,19 @@ record LoggedInUsers(Path run, Path proc) {
     }
 
     private @Nullable Integer countSessions() {
-        try (Stream<Path> files = Files.list(run.resolve("systemd/sessions"))) {
-            return files.filter(Files::isRegularFile)
-                    .map(ProcFiles::read)
-                    .filter(session -> PERSON.matcher(session).matches()
-                            && !CLOSING.matcher(session).find())
-                    .flatMap(session -> UID.matcher(session).results())
-                    .map(uid -> uid.group(1))
-                    .collect(Collectors.toSet())
-                    .size();
-        } catch (IOException | UncheckedIOException e) {
+        LogindFiles logind = new LogindFiles(run);
+        try {
+            return Files.notExists(logind.sessionDirectory())
+                    ? null
+                    : (Integer) (int) logind.sessions().values().stream()
+                            .filter(session -> PERSON.matcher(session.getOrDefault("CLASS", ""))
+                                            .matches()
+                                    && !LogindFiles.isClosing(session))
+                            .filter(session -> LogindFiles.isGraphical(session) || "tty".equals(session.get("TYPE")))
+                            .map(session -> session.get("UID"))
+                            .distinct()
+                            .count();
+        } catch (IOException e) {
             return null;
         }
     }

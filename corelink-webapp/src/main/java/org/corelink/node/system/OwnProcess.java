@@ -5,13 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcStat;
+import org.corelink.linux.ProcStatus;
 import org.corelink.node.NodeMetric;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +18,11 @@ import org.jspecify.annotations.Nullable;
 /** Looks at this very process through {@code /proc/self}. One thread at a time. */
 @Impure
 public final class OwnProcess implements Supplier<Map<NodeMetric, Double>> {
-    private static final Pattern THREADS = Pattern.compile("^Threads:\\s{1,32}([0-9]{1,7})\\n", Pattern.MULTILINE);
-    private static final long KIB_PER_MIB = 1_024;
-    private static final long BYTES_PER_MIB = 1_024 * KIB_PER_MIB;
+
+    private static final long BYTES_PER_MIB = 1 << 20;
     private static final double PERCENT = 100;
 
-    private final Path self;
+    private final LinuxProcess self;
     private final LongSupplier nanoClock;
     private final MeanRate ticks = new MeanRate();
 
@@ -34,45 +32,37 @@ public final class OwnProcess implements Supplier<Map<NodeMetric, Double>> {
      * @param nanoClock as {@link System#nanoTime()}
      */
     OwnProcess(Path self, LongSupplier nanoClock) {
-        this.self = self;
+        this.self = new LinuxProcess(self);
         this.nanoClock = nanoClock;
     }
 
     public static OwnProcess ofThisProcess() {
-        return new OwnProcess(ProcFiles.PROC.resolve("self"), System::nanoTime);
+        return new OwnProcess(LinuxProcess.PROC.resolve("self"), System::nanoTime);
     }
 
     @Override
     public Map<NodeMetric, Double> get() {
         Map<NodeMetric, Double> metrics = new EnumMap<>(NodeMetric.class);
-        String status = ProcFiles.beginning(self.resolve("status"));
-        OptionalLong resident = ProcSystem.kib(status, "VmRSS");
+        ProcStatus status = self.status();
         Runtime runtime = Runtime.getRuntime();
-        NodeMetric.PROCESS_CPU.put(metrics, cpuPercent(ProcessStat.ticks(ProcFiles.beginning(self.resolve("stat")))));
-        NodeMetric.PROCESS_MEMORY.put(metrics, resident.isPresent() ? resident.getAsLong() / KIB_PER_MIB : null);
+        NodeMetric.PROCESS_CPU.put(
+                metrics, self.stat().map(stat -> cpuPercent(stat.ticks())).orElse(null));
+        NodeMetric.PROCESS_MEMORY.put(metrics, Math.floor(status.residentBytes() / BYTES_PER_MIB));
         NodeMetric.PROCESS_HEAP.put(metrics, (runtime.totalMemory() - runtime.freeMemory()) / BYTES_PER_MIB);
-        NodeMetric.PROCESS_THREADS.put(metrics, threads(status));
+        NodeMetric.PROCESS_THREADS.put(metrics, status.threads());
         NodeMetric.PROCESS_FILES.put(metrics, openDescriptors());
         return metrics;
     }
 
-    private @Nullable Double cpuPercent(OptionalLong used) {
-        if (used.isEmpty()) {
-            return null;
-        }
-        Double perSecond = ticks.perSecond(nanoClock.getAsLong(), used.getAsLong());
+    private @Nullable Double cpuPercent(long used) {
+        Double perSecond = ticks.perSecond(nanoClock.getAsLong(), used);
         return perSecond == null
                 ? null
-                : (Double) (Math.round(perSecond * PERCENT * 10 / ProcessStat.TICKS_PER_SECOND) / 10.0);
-    }
-
-    private static @Nullable Integer threads(String status) {
-        Matcher line = THREADS.matcher(status);
-        return line.find() ? (Integer) Integer.parseInt(line.group(1)) : null;
+                : (Double) (Math.round(perSecond * PERCENT * 10 / ProcStat.TICKS_PER_SECOND) / 10.0);
     }
 
     private @Nullable Integer openDescriptors() {
-        try (Stream<Path> open = Files.list(self.resolve("fd"))) {
+        try (Stream<Path> open = Files.list(self.directory().resolve("fd"))) {
             // Less the one that lists them.
             return (int) Math.max(0, open.count() - 1);
         } catch (IOException e) {

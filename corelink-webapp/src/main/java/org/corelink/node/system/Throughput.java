@@ -2,14 +2,18 @@ package org.corelink.node.system;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.corelink.exec.ProcFiles;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.corelink.files.TimedReads;
+import org.corelink.linux.HostCounters;
+import org.corelink.linux.HostCounters.DiskActivity;
+import org.corelink.linux.HostCounters.Transfers;
+import org.corelink.linux.ProcFiles;
 import org.corelink.node.NodeMetric;
 import org.jspecify.annotations.Nullable;
 
@@ -21,19 +25,13 @@ final class Throughput {
     private static final int READS_PER_DEVICE_SCAN = 6;
     private static final double BYTES_PER_KB = 1_000;
 
-    /** {@code diskstats} counts 512-byte sectors, whatever the sector size of the disk. */
-    private static final int SECTOR_BYTES = 512;
-
     /** InfiniBand's data counters count 4-byte words. */
     private static final int WORD_BYTES = 4;
 
     /** The 32-bit counters of old InfiniBand adapters stop here. */
     private static final long SATURATED = 0xFFFF_FFFFL;
 
-    private static final Layout NET_DEV = new Layout(0, 1, 9, 1);
-    private static final Layout DISKSTATS = new Layout(2, 5, 9, SECTOR_BYTES);
-
-    private final Path proc;
+    private final HostCounters counters;
     private final Path sys;
     private final Meter network = new Meter(NodeMetric.NETWORK_RECEIVED, NodeMetric.NETWORK_SENT);
     private final Meter infiniband = new Meter(NodeMetric.INFINIBAND_RECEIVED, NodeMetric.INFINIBAND_SENT);
@@ -43,13 +41,8 @@ final class Throughput {
     private double readAt = Double.NEGATIVE_INFINITY;
     private long reads;
 
-    private record Bytes(long in, long out) {}
-
-    /** The positions of the fields in a line with a device's counters, and the bytes per counted unit. */
-    private record Layout(int name, int in, int out, int unitBytes) {}
-
     Throughput(Path proc, Path sys) {
-        this.proc = proc;
+        counters = new HostCounters(proc);
         this.sys = sys;
     }
 
@@ -61,32 +54,28 @@ final class Throughput {
                 devices = PhysicalDevices.scan(sys);
             }
             rates = new EnumMap<>(NodeMetric.class);
-            network.update(table("net/dev", NET_DEV, devices.interfaces()), seconds, rates);
+            network.update(select(counters::interfaces, devices.interfaces(), bytes -> bytes), seconds, rates);
             infiniband.update(ports(), seconds, rates);
-            disks.update(table("diskstats", DISKSTATS, devices.disks()), seconds, rates);
+            disks.update(select(counters::disks, devices.disks(), DiskActivity::bytes), seconds, rates);
             readAt = uptimeSeconds;
         }
         return rates;
     }
 
-    private Map<String, Bytes> table(String file, Layout layout, Set<String> names) {
-        Map<String, Bytes> counters = new HashMap<>();
-        ProcFiles.read(proc.resolve(file)).lines().forEach(line -> {
-            List<String> fields = Arrays.stream(line.replace(':', ' ').split(" ", -1))
-                    .filter(field -> !field.isEmpty())
-                    .toList();
-            if (fields.size() > layout.out() && names.contains(fields.get(layout.name()))) {
-                Bytes bytes = bytes(fields.get(layout.in()), fields.get(layout.out()), layout.unitBytes());
-                if (bytes != null) {
-                    counters.put(fields.get(layout.name()), bytes);
-                }
-            }
-        });
-        return counters;
+    /** The counters of these devices; none if they can't be read. */
+    private static <T> Map<String, Transfers> select(
+            TimedReads.Read<Map<String, T>> table, Set<String> names, Function<T, Transfers> bytes) {
+        try {
+            return table.run().entrySet().stream()
+                    .filter(device -> names.contains(device.getKey()))
+                    .collect(Collectors.toMap(Map.Entry::getKey, device -> bytes.apply(device.getValue())));
+        } catch (IOException e) {
+            return Map.of();
+        }
     }
 
     /** These counters come from the adapter's firmware, which can hang. */
-    private Map<String, Bytes> ports() {
+    private Map<String, Transfers> ports() {
         List<Path> ports = devices.rdmaPorts();
         try {
             return ports.isEmpty() ? Map.of() : TimedReads.call(ports.getFirst(), () -> ports(ports));
@@ -95,10 +84,10 @@ final class Throughput {
         }
     }
 
-    private static Map<String, Bytes> ports(List<Path> ports) {
-        Map<String, Bytes> counters = new HashMap<>();
+    private static Map<String, Transfers> ports(List<Path> ports) {
+        Map<String, Transfers> counters = new HashMap<>();
         for (Path port : ports) {
-            Bytes bytes = bytes(
+            Transfers bytes = bytes(
                     ProcFiles.beginning(port.resolve("counters/port_rcv_data")).strip(),
                     ProcFiles.beginning(port.resolve("counters/port_xmit_data")).strip(),
                     WORD_BYTES);
@@ -113,9 +102,9 @@ final class Throughput {
         return counters;
     }
 
-    private static @Nullable Bytes bytes(String in, String out, int unitBytes) {
+    private static @Nullable Transfers bytes(String in, String out, int unitBytes) {
         try {
-            return new Bytes(Long.parseUnsignedLong(in) * unitBytes, Long.parseUnsignedLong(out) * unitBytes);
+            return new Transfers(Long.parseUnsignedLong(in) * unitBytes, Long.parseUnsignedLong(out) * unitBytes);
         } catch (NumberFormatException e) {
             return null;
         }
@@ -125,19 +114,19 @@ final class Throughput {
     private static final class Meter {
         private final NodeMetric in;
         private final NodeMetric out;
-        private Map<String, Bytes> previous = Map.of();
+        private Map<String, Transfers> previous = Map.of();
 
         Meter(NodeMetric in, NodeMetric out) {
             this.in = in;
             this.out = out;
         }
 
-        void update(Map<String, Bytes> current, double seconds, Map<NodeMetric, Double> rates) {
-            List<Bytes> changes = current.entrySet().stream()
+        void update(Map<String, Transfers> current, double seconds, Map<NodeMetric, Double> rates) {
+            List<Transfers> changes = current.entrySet().stream()
                     .filter(device -> previous.containsKey(device.getKey()))
                     .map(device -> {
-                        Bytes before = previous.getOrDefault(device.getKey(), device.getValue());
-                        return new Bytes(
+                        Transfers before = previous.getOrDefault(device.getKey(), device.getValue());
+                        return new Transfers(
                                 device.getValue().in() - before.in(),
                                 device.getValue().out() - before.out());
                     })
@@ -145,10 +134,12 @@ final class Throughput {
             previous = current;
             boolean wasReset = changes.stream().anyMatch(change -> change.in() < 0 || change.out() < 0);
             if (!changes.isEmpty() && !wasReset) {
-                in.put(rates, Math.rint(changes.stream().mapToDouble(Bytes::in).sum() / seconds / BYTES_PER_KB));
+                in.put(
+                        rates,
+                        Math.rint(changes.stream().mapToDouble(Transfers::in).sum() / seconds / BYTES_PER_KB));
                 out.put(
                         rates,
-                        Math.rint(changes.stream().mapToDouble(Bytes::out).sum() / seconds / BYTES_PER_KB));
+                        Math.rint(changes.stream().mapToDouble(Transfers::out).sum() / seconds / BYTES_PER_KB));
             }
         }
     }

@@ -3,8 +3,8 @@ package org.corelink.feature.ending;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.corelink.exec.ProcessUser.Evidence;
-import org.corelink.exec.RunningProcess;
 import org.corelink.feature.ending.KillRule.Verdict;
+import org.corelink.linux.RunningProcess;
 import org.corelink.web.ProcessLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

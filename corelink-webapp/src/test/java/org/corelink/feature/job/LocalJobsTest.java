@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.corelink.feature.job.LauncherReport.WorkerFailure;
+import org.corelink.linux.Cgroups;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.node.LegacyText;
 import org.corelink.node.Section;
 import org.corelink.node.usage.ExitReason;
@@ -93,7 +95,7 @@ class LocalJobsTest {
             String state, long ticks, long bytes, long childTicks, boolean isAsleep, @TempDir Path proc)
             throws IOException {
         Files.writeString(Files.createDirectories(proc.resolve("7/task/7")).resolve("children"), "8 ");
-        SleepWatch watch = new SleepWatch(proc.resolve("7"));
+        SleepWatch watch = new SleepWatch(LinuxProcess.of(proc, 7));
         for (int step = 0; step <= 10; step++) {
             write(proc.resolve("7"), state, step * ticks, step * bytes);
             write(proc.resolve("8"), "S", step * childTicks, 0);
@@ -104,7 +106,7 @@ class LocalJobsTest {
     private static void write(Path process, String state, long ticks, long bytes) throws IOException {
         Files.createDirectories(process);
         Files.writeString(
-                process.resolve("stat"), "7 (a) b) " + state + " 1".repeat(10) + " " + ticks + " 0 0 0 20 0\n");
+                process.resolve("stat"), "7 (a) b) " + state + " 1".repeat(10) + " " + ticks + " 0".repeat(10) + "\n");
         Files.writeString(process.resolve("io"), "rchar: 0\nwchar: " + bytes + "\n");
     }
 
@@ -140,7 +142,7 @@ class LocalJobsTest {
         Files.createDirectories(own.getParent());
         Files.writeString(above, "oom 1\noom_kill 5\n");
         Files.writeString(own, "oom 0\noom_kill 0\n");
-        MemoryKills kills = MemoryKills.of(groups.replace('|', '\n'), folder);
+        MemoryKills kills = MemoryKills.of(Cgroups.parse(groups.replace('|', '\n')), folder);
         Files.writeString(above, "oom 1\noom_kill 6\n");
         kills.look(100);
         assertThat(kills.haveHappened(100)).as("in another container").isFalse();

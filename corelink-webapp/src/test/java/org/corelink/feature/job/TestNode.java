@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
-import org.corelink.exec.RunningProcess;
 import org.corelink.gossip.MemberState;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
@@ -20,6 +19,7 @@ import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.Launcher;
 import org.corelink.gpu.PcieLink;
+import org.corelink.linux.RunningProcess;
 import org.corelink.node.NodeState;
 
 /** A node with four GPUs, whose processes the test starts and ends. Its real {@link LocalJobs} watches them. */

@@ -8,12 +8,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.corelink.exec.RunningProcess;
+import java.util.OptionalLong;
 import org.corelink.feature.model.EngineApi.Answer;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.PcieLink;
+import org.corelink.linux.RunningProcess;
 
 /** A node with the IP address 10.0.0.7, whose processes and responses a test sets. */
 final class FakeModelHost implements ModelHost {
@@ -66,13 +67,14 @@ final class FakeModelHost implements ModelHost {
     }
 
     @Override
-    public long cpuTicks(long pid) {
-        return ticks.getOrDefault(pid, 0L);
+    public OptionalLong cpuTicks(long pid) {
+        return OptionalLong.of(ticks.getOrDefault(pid, 0L));
     }
 
     @Override
-    public long cpuNanos(long pid) {
-        return 1 + Duration.ofMillis(10 * cpuTicks(pid)).toNanos();
+    public OptionalLong cpuNanos(long pid) {
+        return OptionalLong.of(
+                1 + Duration.ofMillis(10 * ticks.getOrDefault(pid, 0L)).toNanos());
     }
 
     @Override

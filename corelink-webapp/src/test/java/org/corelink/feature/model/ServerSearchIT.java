@@ -9,15 +9,15 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import org.corelink.exec.ChildProcess;
-import org.corelink.exec.ProcFiles;
 import org.corelink.feature.model.ServerReport.Loaded;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.node.usage.ServedModel.Access;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.node.usage.ServedModel.Reach;
 import org.junit.jupiter.api.Test;
 
 class ServerSearchIT {
-    private final ServerSearch search = new ServerSearch(ProcFiles.PROC, ChildProcess::run);
+    private final ServerSearch search = new ServerSearch(LinuxProcess.PROC, ChildProcess::run);
 
     private static int freePort() throws Exception {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import org.corelink.exec.ProgramResult;
-import org.corelink.exec.RunningProcess;
+import org.corelink.linux.RunningProcess;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.node.usage.ServedModel.Reach;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,7 +51,7 @@ class ServerSearchTest {
     private Path start(long pid, long parent, String command, Path network) throws IOException {
         Path folder = Files.createDirectories(proc.resolve(Long.toString(pid)));
         Files.writeString(folder.resolve("cmdline"), command.replace(' ', '\0'));
-        Files.writeString(folder.resolve("stat"), pid + " (x) S " + parent + " 0");
+        Files.writeString(folder.resolve("stat"), pid + " (x) S " + parent + " 0".repeat(20));
         Files.createSymbolicLink(folder.resolve("net"), network);
         return folder;
     }

@@ -24,14 +24,16 @@ record FakeHost(Path root) {
     }
 
     void process(int pid, String name, int parent, int terminal, String title) throws IOException {
-        write("proc/" + pid + "/stat", "%d (%s) S %d 1 1 %d -1 0 0\n".formatted(pid, name, parent, terminal));
+        write(
+                "proc/" + pid + "/stat",
+                "%d (%s) S %d 1 1 %d -1%s\n".formatted(pid, name, parent, terminal, " 0".repeat(16)));
         write("proc/" + pid + "/cmdline", title + "\0\0\0");
     }
 
     /** I/O wait, steal time and loopback traffic grow much faster than the given counters, and must not count. */
     void counters(long ticks, long ownTicks, long sectors, long diskMillis, long bytes) throws IOException {
         write("proc/stat", "cpu  0 %d 0 9000 %d 0 0 %2$d 0 0\ncpu0 0\n".formatted(ticks, ticks * 100));
-        write("proc/self/stat", "9 (my java) S 1 1 1 0 -1 0 0 0 0 0 %d 0 0 0 20 0\n".formatted(ownTicks));
+        write("proc/self/stat", "9 (my java) S 1 1 1 0 -1 0 0 0 0 0 %d 0 0 0 20 0 1 0 1 0 0\n".formatted(ownTicks));
         write("proc/diskstats", "   8       0 sda 1 0 0 0 1 0 %d 0 0 %d 0\n".formatted(sectors, diskMillis));
         write(
                 "proc/net/dev",

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.corelink.exec.ProcFiles;
 import org.corelink.gpu.FakeNode;
 import org.corelink.gpu.GpuSurroundings;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.testing.NeedsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,7 +18,8 @@ class DeviceFilesTest {
     Path folder;
 
     private List<String> open() {
-        return ProcFiles.openFiles(ProcFiles.PROC.resolve("self"))
+        return LinuxProcess.self()
+                .openFiles()
                 .filter(file -> file.startsWith(folder.resolve("dev")))
                 .map(file -> file.getFileName().toString())
                 .sorted()

@@ -11,10 +11,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import org.corelink.linux.Mount;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.MachineReading.Port;
-import org.corelink.node.machine.MountTable.Mount;
 import org.corelink.testing.SpecialFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,7 +43,7 @@ class HostMachineTest {
 
     @Test
     void localDisksAreListedOnceAndImagesAreNot() {
-        assertThat(MountTable.disks(MountTable.parse(MOUNTS)))
+        assertThat(FileSystems.disks(Mount.parse(MOUNTS)))
                 .extracting(Mount::point)
                 .containsExactly("/", "/data sets", "/tank");
     }
@@ -60,7 +60,7 @@ class HostMachineTest {
             95 90 8:49 /etc /host/etc ro - ext4 /dev/sdd1 rw
             damaged - line
             """;
-        assertThat(MountTable.disks(MountTable.parse(mounts)))
+        assertThat(FileSystems.disks(Mount.parse(mounts)))
                 .extracting(Mount::point)
                 .containsExactly("/", "/home");
     }

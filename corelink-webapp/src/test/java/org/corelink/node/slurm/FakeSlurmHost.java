@@ -24,7 +24,7 @@ final class FakeSlurmHost {
     FakeSlurmHost process(String cgroup, int pid, int parent, String... environment) throws IOException {
         Path list = Files.createDirectories(root.resolve(cgroup)).resolve("cgroup.procs");
         Files.writeString(list, pid + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        write("proc/" + pid + "/stat", pid + " (a) b) S " + parent + " 1 1 0 -1 4194304 100\n");
+        write("proc/" + pid + "/stat", pid + " (a) b) S " + parent + " 1 1 0 -1 4194304 100" + " 0".repeat(14) + "\n");
         write("proc/" + pid + "/environ", String.join("\0", environment) + "\0");
         return this;
     }

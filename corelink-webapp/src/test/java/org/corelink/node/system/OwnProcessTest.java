@@ -5,12 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.OptionalLong;
 import org.corelink.node.NodeMetric;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class OwnProcessTest {
     private static final String STATUS = "Name:\tjava\nVmRSS:\t  151552 kB\nThreads:\t42\nSigQ:\t0/63\n";
@@ -47,19 +44,6 @@ class OwnProcessTest {
     }
 
     @Test
-    void aNameMayHoldAnything() {
-        assertThat(ProcessStat.ticks(stat("a) R 1 2 3 4 5 6 7 8 9 10 900 900 ", 1, 2)))
-                .hasValue(3);
-        assertThat(ProcessStat.ticks(stat("", 1, 2))).hasValue(3);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "1 (java", "1 (java) S 1 2 3", "1 (java) S 1 1 1 0 -1 4194304 1 0 0 0 7", "1 (java)"})
-    void textThatIsCutOffIsUnknown(String text) {
-        assertThat(ProcessStat.ticks(text)).isEqualTo(OptionalLong.empty());
-    }
-
-    @Test
     void thisProcessIsRead() {
         OwnProcess process = OwnProcess.ofThisProcess();
         assertThat(process.get())
@@ -93,6 +77,6 @@ class OwnProcessTest {
 
     private static String stat(String name, long user, long system) {
         return "4711 (" + name + ") S 1 4711 4711 0 -1 4194304 9000 0 12 0 " + user + " " + system
-                + " 0 0 20 0 42 0 1\n";
+                + " 0 0 20 0 42 0 1 0 0\n";
     }
 }

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.CpuTimes;
+import org.corelink.linux.HostCounters;
+import org.corelink.linux.ProcFiles;
+import org.corelink.linux.Uptime;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.system.SystemReading.MemorySize;
 import org.junit.jupiter.api.Test;
@@ -89,8 +91,9 @@ class ProcSystemTest {
                 "cpu  1 2 3 99999999999999999999 5 6 7 8 0 0",
                 "cpu  a b c d e f g h"
             })
-    void processorTimesOfAnotherFormAreUnknown(String text) {
-        assertThat(CpuTimes.parse(text)).isNull();
+    void processorTimesOfAnotherFormAreUnknown(String text) throws IOException {
+        write("stat", text);
+        assertThat(new HostCounters(proc).cpuTimes()).isEmpty();
     }
 
     @ParameterizedTest
@@ -107,8 +110,8 @@ class ProcSystemTest {
                 "100, 101, -"
             })
     void shareOfWorkIsTakenFromTheDifference(long total, long idle, Double percent) {
-        CpuTimes before = new CpuTimes(10_000, 8_000);
-        assertThat(new CpuTimes(10_000 + total, 8_000 + idle).percentSince(before))
+        CpuTimes before = new CpuTimes(2_000, 8_000, 0);
+        assertThat(new CpuTimes(2_000 + total - idle, 8_000 + idle, 0).percentSince(before))
                 .isEqualTo(percent);
     }
 
@@ -123,23 +126,26 @@ class ProcSystemTest {
                 "MemTotal: x kB\nMemAvailable: 5 kB\n",
                 "MemTotal: 9999999999999999999999 kB\nMemAvailable: 5 kB\n"
             })
-    void memoryOfAnotherFormIsUnknown(String text) {
-        assertThat(ProcSystem.memory(text)).isEmpty();
+    void memoryOfAnotherFormIsUnknown(String text) throws IOException {
+        write("meminfo", text);
+        assertThat(new HostCounters(proc).memory()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(
             nullValues = "-",
             value = {"12345.67 54321.00, 12345", "0.01 0.00, 0", "'', -", "up, -", "-5.0 1.0, -", "99999999999.0 1, -"})
-    void uptimeIsTheFirstNumber(String text, Long seconds) {
-        assertThat(ProcSystem.uptime(text + "\n")).isEqualTo(seconds);
+    void uptimeIsTheFirstNumber(String text, Long seconds) throws IOException {
+        write("uptime", text + "\n");
+        assertThat(Uptime.read(proc).map(Duration::toSeconds).orElse(null)).isEqualTo(seconds);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "0.52 0.58", "0.52 0.58 0.", "a b c d", "-1.00 1.00 1.00 1/2 3", "0,52 0,58 0,59 3/602 4"})
-    void loadOfAnotherFormIsUnknown(String text) {
-        assertThat(ProcSystem.load(text)).isEmpty();
+    void loadOfAnotherFormIsUnknown(String text) throws IOException {
+        write("loadavg", text);
+        assertThat(new HostCounters(proc).loadAverage()).isEmpty();
     }
 
     @Test
@@ -155,14 +161,6 @@ class ProcSystemTest {
         SystemReading reading = new ProcSystem(proc, proc.resolve("run")).get();
         assertThat(reading.kernel()).isNull();
         assertThat(reading.bootId()).isNull();
-    }
-
-    @Property
-    void anyTextIsReadOrUnknownButNeverThrows(@ForAll String text) {
-        assertThat(CpuTimes.parse("cpu  " + text)).isNull();
-        assertThat(ProcSystem.memory("MemTotal: " + text)).isEmpty();
-        assertThat(ProcessStat.ticks(text)).isEmpty();
-        assertThat(ProcessStat.ticks("1 (java) " + text)).isEmpty();
     }
 
     @Test

@@ -5,7 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcFiles;
 
 /** The facts of Linux about a process. */
 record ProcStat(long pid) {
@@ -41,7 +42,7 @@ record ProcStat(long pid) {
     }
 
     private Path folder() {
-        return ProcFiles.PROC.resolve(Long.toString(pid));
+        return LinuxProcess.of(pid).directory();
     }
 
     private static long number(String lines, String name) {

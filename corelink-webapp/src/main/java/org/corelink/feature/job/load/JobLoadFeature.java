@@ -1,6 +1,5 @@
 package org.corelink.feature.job.load;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -10,10 +9,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
-import org.corelink.exec.ProcFiles;
 import org.corelink.feature.Feature;
 import org.corelink.feature.job.LauncherReport;
 import org.corelink.feature.job.LocalJobs;
+import org.corelink.linux.Cgroups;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeState;
 import org.corelink.node.usage.JobLoad;
@@ -86,7 +86,7 @@ public final class JobLoadFeature implements Feature {
 
     private void start(List<JobActivity> running) {
         if (sampler == null) {
-            sampler = new LoadSampler(ProcFiles.PROC, Path.of("/sys/fs/cgroup"), WINDOW);
+            sampler = new LoadSampler(LinuxProcess.PROC, Cgroups.ROOT, WINDOW);
         }
         LoadSampler current = sampler;
         isSampling.set(true);

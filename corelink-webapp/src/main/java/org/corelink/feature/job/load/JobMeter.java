@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import org.corelink.linux.CgroupLimits;
+import org.corelink.linux.ProcessTree;
 import org.corelink.node.usage.GpuWait;
 import org.corelink.node.usage.JobLoad;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,7 @@ final class JobMeter {
     private int lowSamples;
     private BitSet allowed = new BitSet();
     private CgroupLimits limits = CgroupLimits.UNKNOWN;
-    private CgroupLimits.Counters counters = CgroupLimits.Counters.UNKNOWN;
+    private CgroupLimits.Usage counters = CgroupLimits.Usage.UNKNOWN;
 
     /**
      * What all jobs share in one sample.
@@ -101,18 +103,38 @@ final class JobMeter {
         NodeSnapshot before = context.nodeBefore();
         if (!isLow() || feeders.isEmpty() || node == null || before == null) {
             lowSamples = 0;
-            counters = CgroupLimits.Counters.UNKNOWN;
+            counters = CgroupLimits.Usage.UNKNOWN;
             return;
         }
         if (lowSamples++ % SAMPLES_PER_LIMITS == 0) {
             allowed = new BitSet();
-            feeders.forEach(process -> allowed.or(Affinity.of(process.directory())));
-            CgroupLimits found = CgroupLimits.of(feeders.getFirst().directory(), cgroups);
-            counters = found.equals(limits) ? counters : CgroupLimits.Counters.UNKNOWN;
+            feeders.forEach(meter -> allowed.or(meter.process().status().allowedCpus()));
+            CgroupLimits found = CgroupLimits.of(feeders.getFirst().process(), cgroups);
+            counters = found.equals(limits) ? counters : CgroupLimits.Usage.UNKNOWN;
             limits = found;
         }
         node.addTo(sample, before, allowed, seconds, context.pageBytes());
-        counters = limits.sample(sample, counters, seconds, context.pageBytes());
+        addLimitUsage(sample, seconds, context.pageBytes());
+    }
+
+    private void addLimitUsage(Sample sample, double seconds, double pageBytes) {
+        CgroupLimits.Usage before = counters;
+        CgroupLimits.Usage now = limits.usage();
+        counters = now;
+        sample.set(Signal.LIMIT_HIDDEN, limits.isHidden() ? 1 : 0);
+        limits.cpu()
+                .ifPresent(limit -> sample.set(Signal.QUOTA_CORES, limit.value())
+                        .set(
+                                Signal.THROTTLED,
+                                (now.throttledPeriods() - before.throttledPeriods())
+                                        / (now.periods() - before.periods())));
+        limits.memory()
+                .ifPresent(limit -> sample.set(Signal.LIMIT_BYTES, limit.value())
+                        .set(Signal.LIMIT_USED, now.usedBytes() / limit.value())
+                        .set(Signal.LIMIT_MAPPED, now.mappedBytes() / limit.value())
+                        .set(
+                                Signal.LIMIT_REFAULTED,
+                                (now.refaultedPages() - before.refaultedPages()) * pageBytes / seconds));
     }
 
     private @Nullable GpuWait diagnose(Context context) {

@@ -9,6 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.corelink.feature.job.load.ProcessMeter.Counters;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcStat;
+import org.corelink.linux.ProcessTree;
+import org.corelink.linux.SchedStat;
 
 /** The processes of one job, and what they did in the last interval. Not thread-safe. */
 final class JobProcesses {
@@ -34,13 +38,13 @@ final class JobProcesses {
         Map<Long, ProcessMeter> current = new HashMap<>();
         change = Counters.ZERO;
         for (long pid : pids) {
-            ProcStat stat = ProcStat.read(proc, pid);
+            ProcStat stat = LinuxProcess.of(proc, pid).stat().orElse(null);
             ProcessMeter meter = processes.get(pid);
             if (stat == null) {
                 continue;
             }
             if (meter == null) {
-                meter = new ProcessMeter(proc, stat, stat.start() / KernelText.TICKS_PER_SECOND >= since);
+                meter = new ProcessMeter(proc, stat, stat.start() / ProcStat.TICKS_PER_SECOND >= since);
             } else if (meter.stat().start() == stat.start()) {
                 meter.update(stat);
                 gone.remove(pid);
@@ -83,7 +87,7 @@ final class JobProcesses {
     private boolean isWorkingFork(ProcessMeter meter, Set<Long> onGpu, double now) {
         ProcStat stat = meter.stat();
         ProcessMeter parent = processes.get(stat.parent());
-        double ageTicks = now * KernelText.TICKS_PER_SECOND - stat.start();
+        double ageTicks = now * ProcStat.TICKS_PER_SECOND - stat.start();
         return parent != null
                 && onGpu.contains(stat.parent())
                 && !onGpu.contains(stat.pid())

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.HostCounters;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.ProcessTree;
+import org.corelink.linux.Uptime;
 import org.corelink.node.usage.JobLoad;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +26,6 @@ final class LoadSampler {
     private static final int FEW_PROCESSES = 50;
     private static final int MANY_PROCESSES = 150;
     private static final int NEIGHBOR_SCANS_PER_WINDOW = 5;
-    private static final double DEFAULT_PAGE_BYTES = 4_096;
 
     private final Path proc;
     private final Path cgroups;
@@ -42,7 +44,7 @@ final class LoadSampler {
         this.proc = proc;
         this.cgroups = cgroups;
         windowSeconds = window.toMillis() / 1e3;
-        tree = new ProcessTree(proc);
+        tree = new ProcessTree(new ProcessTable(proc));
         neighbors = new Neighbors(proc);
     }
 
@@ -58,12 +60,12 @@ final class LoadSampler {
     List<JobLoad> sample(List<JobActivity> jobs) {
         meters.keySet().retainAll(jobs.stream().map(JobActivity::launcher).collect(Collectors.toSet()));
         tree.update();
-        double now = uptime();
+        double now = Uptime.read(proc).map(uptime -> uptime.toMillis() / 1e3).orElse(Double.NaN);
         if (Double.isNaN(now)) {
             return List.of();
         }
         if (pageBytes == 0) {
-            pageBytes = readPageBytes();
+            pageBytes = new HostCounters(proc).pageBytes();
         }
         NodeSnapshot before = node;
         node = meters.values().stream().anyMatch(JobMeter::isLow) ? NodeSnapshot.read(proc) : null;
@@ -95,17 +97,5 @@ final class LoadSampler {
         }
         loads.sort(Comparator.comparingLong(JobLoad::launcher));
         return List.copyOf(loads);
-    }
-
-    /** ARM servers often have pages of 64 KiB. */
-    private double readPageBytes() {
-        double kib = KernelText.value(ProcFiles.beginning(proc.resolve("self/smaps")), "KernelPageSize:");
-        return kib > 0 ? kib * KernelText.BYTES_PER_KIB : DEFAULT_PAGE_BYTES;
-    }
-
-    /** The file has seconds with two decimals. */
-    private double uptime() {
-        String text = KernelText.readShort(proc.resolve("uptime"));
-        return KernelText.field(text, 0) + KernelText.field(text, text.indexOf('.') + 1, 0) / 100;
     }
 }

@@ -1,6 +1,5 @@
 package org.corelink.feature.job.load;
 
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
 import org.corelink.shared.NewestMap;
 
 /**
@@ -83,7 +81,7 @@ final class MemoryMeter {
                         (ProcessMeter each) -> byKind.containsKey(kinds.get(each)))
                 .thenComparing(each -> !isOutdated(each))
                 .thenComparingDouble(each -> ratio(each).time())
-                .thenComparingDouble(each -> -each.stat().residentPages());
+                .thenComparingLong(each -> -each.stat().residentPages());
         while (budget.reads > 0) {
             ProcessMeter next = kinds.keySet().stream()
                     .filter(each -> budget.bytes > 0 || !byKind.containsKey(kinds.get(each)))
@@ -93,7 +91,7 @@ final class MemoryMeter {
             if (next == null) {
                 return;
             }
-            double value = read(next.directory());
+            double value = next.process().proportionalShare();
             budget.reads--;
             byProcess.put(next, new Ratio(value, now, kinds.size()));
             if (!Double.isNaN(value) && byKind.put(kinds.get(next), value) != null) {
@@ -119,15 +117,10 @@ final class MemoryMeter {
         for (Map.Entry<ProcessMeter, Kind> process : kinds.entrySet()) {
             double own = ratio(process.getKey()).value();
             double ratio = Double.isNaN(own) ? byKind.getOrDefault(process.getValue(), Double.NaN) : own;
-            double pages = process.getKey().stat().residentPages();
+            double pages = (double) process.getKey().stat().residentPages();
             known += Double.isNaN(ratio) ? 0 : ratio * pages;
             unknown += Double.isNaN(ratio) ? pages : 0;
         }
         return unknown <= NEGLIGIBLE * known ? known + unknown : Double.NaN;
-    }
-
-    private static double read(Path process) {
-        String rollup = ProcFiles.beginning(process.resolve("smaps_rollup"));
-        return Math.min(1, KernelText.value(rollup, "Pss:") / KernelText.value(rollup, "Rss:"));
     }
 }

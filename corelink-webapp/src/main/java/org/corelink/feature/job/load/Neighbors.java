@@ -2,7 +2,6 @@ package org.corelink.feature.job.load;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,10 +10,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
 import org.corelink.exec.ProcessAccount;
 import org.corelink.exec.ProcessContainer;
 import org.corelink.gpu.ProgramName;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcStat;
+import org.corelink.linux.ProcessTree;
 import org.corelink.node.usage.GpuWait;
 import org.corelink.node.usage.GpuWait.Neighbor;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +51,7 @@ final class Neighbors {
         Map<Long, ProcStat> current = tree.userProcesses().stream()
                 .sorted(Comparator.reverseOrder())
                 .limit(MAX_PROCESSES)
-                .map(pid -> ProcStat.read(proc, pid))
-                .filter(Objects::nonNull)
+                .flatMap(pid -> LinuxProcess.of(proc, pid).stat().stream())
                 .collect(Collectors.toMap(ProcStat::pid, stat -> stat));
         Map<Long, Identity> known = busy.stream().collect(Collectors.toMap(Busy::pid, Busy::identity));
         List<Busy> found = new ArrayList<>();
@@ -76,22 +76,21 @@ final class Neighbors {
         ProcStat before = previous.get(stat.pid());
         return before == null || before.start() != stat.start()
                 ? 0
-                : (stat.ticks() - before.ticks()) / KernelText.TICKS_PER_SECOND / seconds;
+                : (stat.ticks() - before.ticks()) / ProcStat.TICKS_PER_SECOND / seconds;
     }
 
     private Identity identify(ProcStat stat, @Nullable Identity known) {
         if (known != null && known.start() == stat.start()) {
             return known;
         }
-        Path directory = proc.resolve(Long.toString(stat.pid()));
-        String program = ProgramName.of(
-                Arrays.asList(ProcFiles.beginning(directory.resolve("cmdline")).split("\0", -1)));
+        LinuxProcess process = LinuxProcess.of(proc, stat.pid());
+        String program = ProgramName.of(process.arguments());
         // In a container, the user ID doesn't say who started the process.
-        String user = ProcessContainer.of(directory).isPresent() ? null : ProcessAccount.of(directory);
+        String user = ProcessContainer.of(process).isPresent() ? null : ProcessAccount.of(process);
         return new Identity(
                 stat.start(),
                 new Neighbor(Objects.requireNonNullElse(user, ""), Objects.requireNonNullElse(program, stat.name())),
-                Affinity.of(directory));
+                process.status().allowedCpus());
     }
 
     /** Names the program behind the contention for a job's CPUs, if a single one that is confined to them dominates. */

@@ -2,47 +2,26 @@ package org.corelink.feature.job.load;
 
 import java.nio.file.Path;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.Map;
-import org.corelink.exec.ProcFiles;
+import java.util.Optional;
+import org.corelink.linux.CpuTimes;
+import org.corelink.linux.HostCounters;
 
 /**
  * The CPU and memory counters of the node at one moment.
  *
  * @param cpus by the numbers of the online CPUs
  */
-record NodeSnapshot(Map<Integer, Ticks> cpus, double totalBytes, double availableBytes, double refaultedPages) {
-    private static final String CPU = "cpu";
-
-    /** Stolen time is neither busy nor idle: other VMs aren't processes of this node. */
-    record Ticks(double busy, double idle, double stolen) {}
+record NodeSnapshot(Map<Integer, CpuTimes> cpus, double totalBytes, double availableBytes, double refaultedPages) {
 
     static NodeSnapshot read(Path proc) {
-        Map<Integer, Ticks> cpus = new HashMap<>();
-        ProcFiles.read(proc.resolve("stat"))
-                .lines()
-                .takeWhile(line -> line.startsWith(CPU))
-                .filter(line -> !line.startsWith(CPU + " "))
-                .forEach(line -> cpus.put((int) KernelText.field(line, CPU.length(), 0), ticks(line)));
-        String memory = ProcFiles.beginning(proc.resolve("meminfo"));
+        HostCounters counters = new HostCounters(proc);
+        Optional<HostCounters.Memory> memory = counters.memory();
         return new NodeSnapshot(
-                cpus,
-                KernelText.value(memory, "MemTotal:") * KernelText.BYTES_PER_KIB,
-                KernelText.value(memory, "MemAvailable:") * KernelText.BYTES_PER_KIB,
-                CgroupLimits.refaultedPages(ProcFiles.beginning(proc.resolve("vmstat")), ""));
-    }
-
-    /** The fields are: name, user, nice, system, idle, iowait, irq, softirq, steal. */
-    private static Ticks ticks(String line) {
-        return new Ticks(sum(line, 1, 2, 3, 6, 7), sum(line, 4, 5), sum(line, 8));
-    }
-
-    private static double sum(String line, int... fields) {
-        double sum = 0;
-        for (int field : fields) {
-            sum += KernelText.field(line, field);
-        }
-        return sum;
+                counters.timesPerCpu(),
+                memory.map(each -> 1_024.0 * each.totalKiB()).orElse(Double.NaN),
+                memory.map(each -> 1_024.0 * each.availableKiB()).orElse(Double.NaN),
+                counters.refaultedPages());
     }
 
     /** Adds what has happened since {@code before} to the sample of a job that may run on the {@code allowed} CPUs. */
@@ -50,16 +29,14 @@ record NodeSnapshot(Map<Integer, Ticks> cpus, double totalBytes, double availabl
         int count = 0;
         double busy = 0;
         double idle = 0;
-        for (Map.Entry<Integer, Ticks> cpu : cpus.entrySet()) {
-            Ticks now = cpu.getValue();
-            Ticks earlier = before.cpus.get(cpu.getKey());
+        for (Map.Entry<Integer, CpuTimes> cpu : cpus.entrySet()) {
+            CpuTimes now = cpu.getValue();
+            CpuTimes earlier = before.cpus.get(cpu.getKey());
             if (earlier != null && allowed.get(cpu.getKey())) {
-                double worked = now.busy() - earlier.busy();
-                double rested = now.idle() - earlier.idle();
-                double all = worked + rested + now.stolen() - earlier.stolen();
+                double all = (double) (now.total() - earlier.total());
                 count++;
-                busy += worked / all;
-                idle += rested / all;
+                busy += (now.busy() - earlier.busy()) / all;
+                idle += (now.idle() - earlier.idle()) / all;
             }
         }
         if (count > 0) {

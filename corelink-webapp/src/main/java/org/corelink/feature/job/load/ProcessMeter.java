@@ -1,8 +1,13 @@
 package org.corelink.feature.job.load;
 
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
+import java.util.stream.Stream;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcStat;
+import org.corelink.linux.SchedStat;
 import org.jspecify.annotations.Nullable;
 
 /** The counters of one process of a job, and how they have changed in the last interval. Not thread-safe. */
@@ -14,8 +19,7 @@ final class ProcessMeter {
     /** Other threads are only read if they have used this much of a core. */
     private static final double MIN_THREAD_CORES = 0.05;
 
-    private final Path proc;
-    private final Path directory;
+    private final LinuxProcess process;
     private ProcStat stat;
     private Counters total = Counters.ZERO;
     private Counters change = Counters.ZERO;
@@ -42,12 +46,12 @@ final class ProcessMeter {
 
     /** @param isNew whether the process has started in the last interval, so that all it has done belongs to it */
     ProcessMeter(Path proc, ProcStat stat, boolean isNew) {
-        this.proc = proc;
+
         this.stat = stat;
-        directory = proc.resolve(Long.toString(stat.pid()));
+        process = LinuxProcess.of(proc, stat.pid());
         readCounters();
         if (isNew) {
-            ownSeconds = stat.ticks() / KernelText.TICKS_PER_SECOND;
+            ownSeconds = stat.ticks() / ProcStat.TICKS_PER_SECOND;
         } else {
             // Unknown values stay unknown.
             change = total.plus(total, -1);
@@ -60,8 +64,8 @@ final class ProcessMeter {
                 && now.ticks() == stat.ticks()
                 && now.childTicks() == stat.childTicks()
                 && now.majorFaults() == stat.majorFaults();
-        ownSeconds = (now.ticks() - stat.ticks()) / KernelText.TICKS_PER_SECOND;
-        systemSeconds = (now.systemTicks() - stat.systemTicks()) / KernelText.TICKS_PER_SECOND;
+        ownSeconds = (now.ticks() - stat.ticks()) / ProcStat.TICKS_PER_SECOND;
+        systemSeconds = (now.systemTicks() - stat.systemTicks()) / ProcStat.TICKS_PER_SECOND;
         stat = now;
         if (hasSlept) {
             change = total.plus(total, -1);
@@ -74,20 +78,22 @@ final class ProcessMeter {
 
     private void readCounters() {
         // Delay accounting would be exact, but is off by default, and then reports 0. So the state is sampled.
-        isWaitingForStorage = stat.isBlocked()
-                && !NOT_STORAGE
-                        .matcher(KernelText.readShort(directory.resolve("wchan")))
-                        .find();
-        String io = KernelText.readShort(directory.resolve("io"));
-        boolean isExiting = io.isEmpty() && (stat.isZombie() || ProcStat.read(proc, stat.pid()) == null);
+        isWaitingForStorage =
+                stat.isBlocked() && !NOT_STORAGE.matcher(process.waitChannel()).find();
+        Optional<LinuxProcess.Io> io = process.io();
+        boolean isExiting = io.isEmpty() && (stat.isZombie() || process.stat().isEmpty());
         Counters now = new Counters(
-                (stat.ticks() + stat.childTicks()) / KernelText.TICKS_PER_SECOND,
-                isExiting ? total.readBytes() : KernelText.value(io, "read_bytes:"),
-                isExiting ? total.writtenBytes() : KernelText.value(io, "write_bytes:"),
-                stat.majorFaults());
+                (stat.ticks() + stat.childTicks()) / ProcStat.TICKS_PER_SECOND,
+                isExiting
+                        ? total.readBytes()
+                        : io.map(LinuxProcess.Io::readBytes).orElse(Double.NaN),
+                isExiting
+                        ? total.writtenBytes()
+                        : io.map(LinuxProcess.Io::writtenBytes).orElse(Double.NaN),
+                (double) stat.majorFaults());
         change = now.plus(total, -1);
         total = now;
-        SchedStat main = isExiting ? mainTotal : SchedStat.read(directory);
+        SchedStat main = isExiting ? mainTotal : SchedStat.read(process);
         mainThread = main.since(mainTotal);
         mainTotal = main;
     }
@@ -100,7 +106,7 @@ final class ProcessMeter {
     /** What these threads have done since the last interval, if they were sampled then. */
     SchedStat sampleThreads(int maxReads) {
         if (threads == null) {
-            threads = new ThreadSampler(proc, stat.pid());
+            threads = new ThreadSampler(process);
         }
         return threads.sample(stat.threads(), maxReads);
     }
@@ -112,19 +118,17 @@ final class ProcessMeter {
     /** MPI libraries wait for other ranks in a busy loop. If the environment is unreadable, the answer is {@code fallback}. */
     boolean usesMpi(boolean fallback) {
         if (usesMpi == null) {
-            String environment = "\0" + ProcFiles.read(directory.resolve("environ"));
-            if (environment.length() == 1) {
+            Map<String, String> environment = process.environment();
+            if (environment.isEmpty()) {
                 return fallback;
             }
-            usesMpi = environment.contains("\0OMPI_COMM_WORLD_RANK=")
-                    || environment.contains("\0PMI_RANK=")
-                    || environment.contains("\0PMIX_RANK=");
+            usesMpi = Stream.of("OMPI_COMM_WORLD_RANK", "PMI_RANK", "PMIX_RANK").anyMatch(environment::containsKey);
         }
         return usesMpi;
     }
 
-    Path directory() {
-        return directory;
+    LinuxProcess process() {
+        return process;
     }
 
     ProcStat stat() {

@@ -1,39 +1,37 @@
 package org.corelink.feature.job.load;
 
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.SchedStat;
 
 /**
  * Follows the threads of a process other than its main thread. If there are too many to read, it keeps the busy ones, and tries the
  * others in turn. Not thread-safe.
  */
 final class ThreadSampler {
-    private static final int MAX_LISTED = 1_024;
 
-    private final long pid;
-    private final Path tasks;
-    private final Deque<Long> candidates = new ArrayDeque<>();
-    private Map<Long, SchedStat> followed = Map.of();
+    private final LinuxProcess process;
+    private final Deque<LinuxProcess> candidates = new ArrayDeque<>();
+    private Map<LinuxProcess, SchedStat> followed = Map.of();
 
-    ThreadSampler(Path proc, long pid) {
-        this.pid = pid;
-        tasks = proc.resolve(pid + "/task");
+    ThreadSampler(LinuxProcess process) {
+        this.process = process;
     }
 
     /** What the followed threads have done since the last call. Reads at most {@code maxReads} files. */
     SchedStat sample(int threads, int maxReads) {
         // Half of the reads remain for new threads.
         boolean hasRoom = threads <= maxReads / 2;
-        Map<Long, SchedStat> next = new HashMap<>();
+        Map<LinuxProcess, SchedStat> next = new HashMap<>();
         SchedStat total = SchedStat.ZERO;
         int reads = 0;
-        for (Map.Entry<Long, SchedStat> thread : followed.entrySet()) {
+        for (Map.Entry<LinuxProcess, SchedStat> thread : followed.entrySet()) {
             if (reads < maxReads) {
                 reads++;
-                SchedStat now = read(thread.getKey());
+                SchedStat now = SchedStat.read(thread.getKey());
                 SchedStat change = now.since(thread.getValue());
                 total = change.isKnown() ? total.plus(change) : total;
                 if (change.running() > 0 || (hasRoom && now.isKnown())) {
@@ -48,21 +46,17 @@ final class ThreadSampler {
         return total;
     }
 
-    private void addCandidates(Map<Long, SchedStat> next, int maxReads) {
+    private void addCandidates(Map<LinuxProcess, SchedStat> next, int maxReads) {
         if (candidates.isEmpty()) {
-            candidates.addAll(ProcessTree.ids(tasks, MAX_LISTED));
+            candidates.addAll(process.threads());
         }
         int reads = 0;
         while (reads < maxReads && !candidates.isEmpty()) {
-            long thread = candidates.pop();
-            if (thread != pid && !next.containsKey(thread)) {
+            LinuxProcess thread = candidates.pop();
+            if (thread.pid() != process.pid() && !next.containsKey(thread)) {
                 reads++;
-                next.put(thread, read(thread));
+                next.put(thread, SchedStat.read(thread));
             }
         }
-    }
-
-    private SchedStat read(long thread) {
-        return SchedStat.read(tasks.resolve(Long.toString(thread)));
     }
 }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.corelink.exec.ProcFiles;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.node.usage.JobLoad;
 
 /**
@@ -63,7 +63,7 @@ final class JobLoadCost {
     }
 
     private static double measure(long pid, int samples) throws InterruptedException {
-        LoadSampler sampler = new LoadSampler(ProcFiles.PROC, Path.of("/sys/fs/cgroup"), WINDOW);
+        LoadSampler sampler = new LoadSampler(LinuxProcess.PROC, Path.of("/sys/fs/cgroup"), WINDOW);
         List<JobActivity> jobs = List.of(new JobActivity(pid, List.of(pid), 0.3, 0.3, Double.NaN));
         // As many samples as a server takes in its first 20 minutes. They also use up the initial allowance for PSS.
         long start = cpuNanos();

@@ -1,4 +1,4 @@
-package org.corelink.exec;
+package org.corelink.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.corelink.exec.RootProcesses.Daemon;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,20 +26,20 @@ class RootProcessesTest {
         process(12, "slurmd", "1000\t0\t0\t0", "12");
         process(13, "slurmd", "0\t0\t0\t0", "13\t1");
         process(14, "slurmdbd", "0\t0\t0\t0", "14");
-        assertThat(new RootProcesses(proc, "slurmd").scan())
-                .extracting(Daemon::pid)
-                .containsExactly("10");
+        assertThat(new RootProcesses(new ProcessTable(proc), "slurmd").scan(false))
+                .extracting(LinuxProcess::pid)
+                .containsExactly(10L);
     }
 
     @Test
     void aWrapperThatBecomesTheDaemonIsFound() throws IOException {
-        RootProcesses daemons = new RootProcesses(proc, "kubelet");
+        RootProcesses daemons = new RootProcesses(new ProcessTable(proc), "kubelet");
         process(10, "bash", "0\t0\t0\t0", "10");
-        List<Daemon> found = daemons.scan();
+        List<LinuxProcess> found = daemons.scan(false);
         assertThat(found).isEmpty();
         process(10, "kubelet", "0\t0\t0\t0", "10");
         for (int scan = 0; scan < 12; scan++) {
-            found = daemons.scan();
+            found = daemons.scan(false);
         }
         assertThat(found).hasSize(1);
     }
@@ -48,11 +47,11 @@ class RootProcessesTest {
     @Test
     void optionsHaveSeveralForms() throws IOException {
         Files.writeString(proc.resolve("cmdline"), "daemon\0-f\0/a\0-Nws1\0--root-dir=/b\0--config\0/c\0");
-        Daemon daemon = new Daemon("daemon", proc);
-        assertThat(daemon.option("-f")).contains("/a");
-        assertThat(daemon.option("-N")).contains("ws1");
-        assertThat(daemon.option("--root-dir")).contains("/b");
-        assertThat(daemon.option("--config")).contains("/c");
-        assertThat(daemon.option("--root")).isEmpty();
+        LinuxProcess daemon = new LinuxProcess(proc);
+        assertThat(RootProcesses.option(daemon, "-f")).contains("/a");
+        assertThat(RootProcesses.option(daemon, "-N")).contains("ws1");
+        assertThat(RootProcesses.option(daemon, "--root-dir")).contains("/b");
+        assertThat(RootProcesses.option(daemon, "--config")).contains("/c");
+        assertThat(RootProcesses.option(daemon, "--root")).isEmpty();
     }
 }

@@ -1,20 +1,18 @@
-package org.corelink.gpu;
+package org.corelink.linux;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.corelink.shared.Impure;
 
 /** The PID namespace of this process. */
-@Impure
-final class PidNamespace {
+public final class PidNamespace {
     /** The kernel gives this fixed number to the PID namespace of the host. */
     private static final String OF_HOST = "pid:[4026531836]";
 
     private PidNamespace() {}
 
     /** Whether this process is in the host's PID namespace, and not in that of a container. */
-    static boolean isOfHost(Path proc) {
+    public static boolean isOfHost(Path proc) {
         try {
             return Files.readSymbolicLink(proc.resolve("self/ns/pid"))
                     .toString()

@@ -1,8 +1,7 @@
-package org.corelink.feature.ending;
+package org.corelink.linux;
 
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcFiles;
 
 /**
  * The default AppArmor profiles of Docker and Podman only allow signals to processes with the same profile, whatever the capabilities of the
@@ -10,14 +9,14 @@ import org.corelink.exec.ProcFiles;
  *
  * @param proc the directory {@code /proc}
  */
-record AppArmor(Path proc) {
-    static final AppArmor OF_HOST = new AppArmor(ProcFiles.PROC);
+public record AppArmor(Path proc) {
+    public static final AppArmor OF_HOST = new AppArmor(LinuxProcess.PROC);
 
     private static final Pattern ENGINE_DEFAULT =
             Pattern.compile("(?:docker-default|containers-default-\\S++) \\(enforce\\)");
 
     /** Whether the profile of this process forbids signals to that one. */
-    boolean blocksSignalsTo(long pid) {
+    public boolean blocksSignalsTo(long pid) {
         String own = profile("self");
         return ENGINE_DEFAULT.matcher(own).matches() && !own.equals(profile(Long.toString(pid)));
     }

@@ -1,7 +1,6 @@
-package org.corelink.exec;
+package org.corelink.linux;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -11,21 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.corelink.files.TimedReads;
 import org.corelink.shared.RegularFile;
 
 /**
- * Reads files of the kernel in {@code /proc} and {@code /sys}. A file that does not exist or cannot be read is empty, and so is
- * anything but a regular file. Callers that must tell these apart use {@link #readOrThrow}. Any thread.
+ * Reads files in {@code /proc} and {@code /sys}, for this package's parsers and for device attributes. Empty text means unknown: the file
+ * is missing, unreadable or not a regular file. Features use the parsers instead. Thread-safe.
  */
 public final class ProcFiles {
-    /** Where Linux has them. */
-    public static final Path PROC = Path.of("/proc");
-
-    private static final int PARENT = 1;
 
     /** The first lines are enough where this is used. The whole {@code stat} of a node with many processors is longer. */
     private static final int BEGINNING = 16 * 1_024;
@@ -36,9 +28,6 @@ public final class ProcFiles {
     /** Reading these takes the memory lock of the process, which it can hold indefinitely while it is stuck in a driver or on NFS. */
     private static final Set<String> PROCESS_MEMORY =
             Set.of("cmdline", "environ", "maps", "smaps", "smaps_rollup", "numa_maps");
-
-    private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
-    private static final int OCTAL_BASE = 8;
 
     private ProcFiles() {}
 
@@ -54,6 +43,19 @@ public final class ProcFiles {
      */
     public static String readOrThrow(Path file) throws IOException {
         return new String(guarded(file, () -> RegularFile.read(file, MAX_BYTES)), StandardCharsets.UTF_8);
+    }
+
+    /** Like {@link #readOrThrow}, but the file of a process or cgroup that is gone is empty. */
+    public static String readUnlessGone(Path file) throws IOException {
+        try {
+            return readOrThrow(file);
+        } catch (IOException e) {
+            // The kernel reports ENOENT, ESRCH or ENODEV, depending on the moment.
+            if (Files.notExists(file)) {
+                return "";
+            }
+            throw e;
+        }
     }
 
     private static byte[] guarded(Path file, TimedReads.Read<byte[]> read) throws IOException {
@@ -80,62 +82,38 @@ public final class ProcFiles {
         }
     }
 
-    /** A field of {@code mounts}, {@code mountinfo} or {@code fstab}, which have spaces, tabs and backslashes as octal numbers. */
-    public static String decoded(String field) {
-        return OCTAL.matcher(field)
-                .replaceAll(code ->
-                        Matcher.quoteReplacement(String.valueOf((char) Integer.parseInt(code.group(1), OCTAL_BASE))));
-    }
-
-    public static List<Path> processes(Path proc) {
-        return list(proc, "[0-9]*");
-    }
-
-    /** The folder of the parent of a process, given its own; one that does not exist if there is none. */
-    public static Path parent(Path process) {
-        String parent = parentIn(read(process.resolve("stat")));
-        return process.resolveSibling(parent.isEmpty() ? "0" : parent);
-    }
-
-    /** The id of the parent in the text of {@code stat}; empty if there is none. */
-    public static String parentIn(String stat) {
-        return field(stat, PARENT);
-    }
-
-    /**
-     * A field in the text of {@code stat}; empty if it is missing.
-     *
-     * @param place behind the name of the process, which can contain spaces and brackets: 0 for the state
-     */
-    public static String field(String stat, int place) {
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", place + 2);
-        return fields.length > place ? fields[place] : "";
-    }
-
-    /** The files, sockets and devices that a process has open, given its folder. */
-    public static Stream<Path> openFiles(Path process) {
-        return list(process.resolve("fd"), "*").stream().flatMap(link -> target(link).stream());
-    }
-
     /** The entries of a folder that match a pattern. */
     public static List<Path> list(Path folder, String names) {
-        if (!Files.isDirectory(folder)) {
+        try {
+            return Files.isDirectory(folder) ? entries(folder, names) : List.of();
+        } catch (IOException e) {
             return List.of();
         }
-        List<Path> found = new ArrayList<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder, names)) {
-            entries.forEach(found::add);
-        } catch (IOException | DirectoryIteratorException | UncheckedIOException e) {
-            return List.of();
-        }
-        return found;
     }
 
-    private static Optional<Path> target(Path link) {
+    /** The subdirectories whose names match a glob. A directory that is gone has none. */
+    public static List<Path> directories(Path directory, String glob) throws IOException {
+        return entries(directory, glob).stream().filter(Files::isDirectory).toList();
+    }
+
+    static List<Path> entries(Path directory, String glob) throws IOException {
+        List<Path> found = new ArrayList<>();
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
+            entries.forEach(found::add);
+            return found;
+        } catch (IOException | DirectoryIteratorException e) {
+            if (Files.notExists(directory)) {
+                return List.of();
+            }
+            throw e instanceof DirectoryIteratorException wrapper ? wrapper.getCause() : (IOException) e;
+        }
+    }
+
+    static Optional<Path> target(Path link) {
         try {
             return Optional.of(Files.readSymbolicLink(link));
         } catch (IOException e) {
-            // Closed since it was listed.
+            // It is gone, or needs root.
             return Optional.empty();
         }
     }

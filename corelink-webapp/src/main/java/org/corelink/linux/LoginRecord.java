@@ -1,4 +1,4 @@
-package org.corelink.node.system;
+package org.corelink.linux;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.corelink.files.TimedReads;
-import org.corelink.shared.Impure;
 import org.corelink.shared.RegularFile;
 
 /**
@@ -21,7 +20,6 @@ import org.corelink.shared.RegularFile;
  * @param process id of its process
  * @param user name of the account; {@code shutdown} for the end of a boot
  */
-@Impure
 public record LoginRecord(short type, int process, String user, Instant time) {
     private static final int PROCESS = 4;
     private static final int USER = 44;

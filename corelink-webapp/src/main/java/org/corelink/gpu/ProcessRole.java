@@ -1,33 +1,26 @@
 package org.corelink.gpu;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import org.corelink.exec.ProcFiles;
-import org.corelink.exec.RunningProcess;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.RunningProcess;
 
 /**
- * What {@code /proc} says about a process's role in a job.
+ * What a process's command line and environment say about its role in a job.
  *
  * @param program see {@link ProgramName}; empty if unknown
  * @param environment as it was when the process started; empty if it can't be read
  */
-record ProcessInfo(
-        Path directory,
+record ProcessRole(
+        LinuxProcess source,
         RunningProcess process,
         String program,
         List<String> arguments,
         Map<String, String> environment) {
-    private static final int MAX_BYTES = 1 << 17;
-    private static final int START_TIME = 22 - 3;
 
     private static final Set<String> SHELLS = Set.of("sh", "bash", "dash", "ash", "zsh", "ksh", "fish", "csh", "tcsh");
     private static final Set<String> SHELL_OPTIONS_WITH_VALUE = Set.of("--rcfile", "--init-file", "-o", "-O");
@@ -42,30 +35,16 @@ record ProcessInfo(
             Pattern.compile("--multiprocessing-fork|multiprocessing\\.forkserver|joblib\\.externals\\.loky");
 
     /** Empty if the process has exited or is hidden. */
-    static Optional<ProcessInfo> read(Path directory) {
-        String pid = String.valueOf(directory.getFileName());
-        String start = ProcFiles.field(ProcFiles.read(directory.resolve("stat")), START_TIME);
-        if (!start.matches("[0-9]{1,18}") || !pid.matches("[0-9]{1,18}")) {
-            return Optional.empty();
-        }
-        try {
-            RunningProcess process =
-                    new RunningProcess(Long.parseLong(pid), RunningProcess.ownerOf(directory), Long.parseLong(start));
-            List<String> arguments = entries(directory.resolve("cmdline"));
-            Map<String, String> environment = entries(directory.resolve("environ")).stream()
-                    .map(entry -> entry.split("=", 2))
-                    .filter(parts -> parts.length == 2)
-                    .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, _) -> first));
-            String program = Objects.requireNonNullElse(ProgramName.of(arguments), "");
-            return Optional.of(new ProcessInfo(directory, process, program, arguments, environment));
-        } catch (IOException e) {
-            // It has just exited.
-            return Optional.empty();
-        }
-    }
-
-    private static List<String> entries(Path file) {
-        return Arrays.asList(new String(ProcFiles.bytes(file, MAX_BYTES), StandardCharsets.UTF_8).split("\0", -1));
+    static Optional<ProcessRole> read(LinuxProcess source) {
+        return source.identity().map(process -> {
+            List<String> arguments = source.arguments();
+            return new ProcessRole(
+                    source,
+                    process,
+                    Objects.requireNonNullElse(ProgramName.of(arguments), ""),
+                    arguments,
+                    source.environment());
+        });
     }
 
     String variable(String name) {

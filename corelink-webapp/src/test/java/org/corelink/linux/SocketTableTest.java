@@ -1,4 +1,4 @@
-package org.corelink.exec;
+package org.corelink.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,5 @@
-package org.corelink.exec;
+package org.corelink.linux;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -9,10 +8,10 @@ import java.util.regex.Pattern;
  *
  * @param ranges each with the first id inside, the first id of the host, and their number
  */
-record IdMap(List<Range> ranges) {
+public record IdMap(List<Range> ranges) {
     private static final Pattern RANGE = Pattern.compile("([0-9]{1,10})\\s++([0-9]{1,10})\\s++([0-9]{1,10})");
 
-    record Range(long inside, long host, long length) {
+    public record Range(long inside, long host, long length) {
         /** What is added to an id inside. */
         long distance() {
             return host - inside;
@@ -23,9 +22,8 @@ record IdMap(List<Range> ranges) {
         }
     }
 
-    /** That of a process, given its folder in {@code /proc}. */
-    static IdMap of(Path process) {
-        return new IdMap(ProcFiles.read(process.resolve("uid_map"))
+    public static IdMap of(LinuxProcess process) {
+        return new IdMap(ProcFiles.read(process.directory().resolve("uid_map"))
                 .lines()
                 .map(line -> RANGE.matcher(line.strip()))
                 .filter(line -> line.matches())
@@ -35,7 +33,7 @@ record IdMap(List<Range> ranges) {
     }
 
     /** Whether each id is that of the host. */
-    boolean isSame() {
+    public boolean isSame() {
         return ranges.stream().allMatch(range -> range.distance() == 0);
     }
 
@@ -43,7 +41,7 @@ record IdMap(List<Range> ranges) {
      * Whether an administrator has given this id of the host to a container, such as by {@code raw.idmap} of LXD. All other ids have the same
      * distance as root.
      */
-    boolean isGiven(long uid) {
+    public boolean isGiven(long uid) {
         return !ranges.isEmpty()
                 && ranges.stream()
                         .anyMatch(range -> range.has(uid)

@@ -1,7 +1,8 @@
-package org.corelink.exec;
+package org.corelink.linux;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -32,7 +33,12 @@ public final class SocketTable {
      * @param uid user that opened it
      * @param inode the socket's number, as links in {@code /proc/<pid>/fd} name it; 0 = without a process
      */
-    public record Row(InetAddress address, int port, int remotePort, int state, long uid, long inode) {}
+    public record Row(InetAddress address, int port, int remotePort, int state, long uid, long inode) {
+        /** As {@link LinuxProcess#openFiles} lists it. */
+        public Path file() {
+            return Path.of("socket:[" + inode + "]");
+        }
+    }
 
     /** The sockets in {@code text}; lines of another form are ignored. */
     public static List<Row> parse(String text) {

@@ -1,13 +1,12 @@
-package org.corelink.feature.job.load;
+package org.corelink.linux;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import org.corelink.exec.ProcFiles;
+import java.util.Arrays;
+import java.util.List;
 
 /** Parses the numbers in files of {@code /proc} and of cgroups. A number that is missing or unreadable is NaN. */
 final class KernelText {
-    /** {@code USER_HZ}, the same on all architectures. */
-    static final double TICKS_PER_SECOND = 100;
 
     static final double BYTES_PER_KIB = 1_024;
 
@@ -17,7 +16,7 @@ final class KernelText {
 
     /** Reads a file of a few lines with a small buffer; empty if it is unreadable. */
     static String readShort(Path file) {
-        return new String(ProcFiles.bytes(file, SHORT_FILE_BYTES), StandardCharsets.ISO_8859_1);
+        return new String(ProcFiles.bytes(file, SHORT_FILE_BYTES), StandardCharsets.UTF_8);
     }
 
     /** The number in the line that starts with this key, such as {@code "Pss:"} or {@code "anon "}. */
@@ -41,6 +40,13 @@ final class KernelText {
             }
         }
         return number(text, start);
+    }
+
+    /** The words of a line, which are separated by any number of spaces. */
+    static List<String> words(String line) {
+        return Arrays.stream(line.split(" ", -1))
+                .filter(word -> !word.isEmpty())
+                .toList();
     }
 
     private static double number(String text, int from) {

@@ -1,10 +1,5 @@
-package org.corelink.feature.job.load;
+package org.corelink.linux;
 
-import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,26 +10,37 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.corelink.shared.Impure;
+import java.util.stream.Collectors;
 
 /**
  * The parents of this node's processes. Each process is read once, so an update costs little more than listing {@code /proc}. An orphan
  * stays below its former grandparent, and thereby in its job. Not thread-safe.
  */
-@Impure
-final class ProcessTree {
+public final class ProcessTree {
     private static final long KTHREADD = 2;
 
-    private final Path proc;
+    private final ProcessTable table;
     private final Map<Long, Long> parents = new HashMap<>();
     private final Map<Long, List<Long>> children = new HashMap<>();
 
-    ProcessTree(Path proc) {
-        this.proc = proc;
+    public ProcessTree(ProcessTable table) {
+        this.table = table;
     }
 
-    void update() {
-        Set<Long> alive = new HashSet<>(ids(proc, Integer.MAX_VALUE));
+    /** The tree of this host's processes now. */
+    public static ProcessTree scan() {
+        ProcessTree tree = new ProcessTree(ProcessTable.OF_HOST);
+        tree.update(ProcessTable.OF_HOST.scan());
+        return tree;
+    }
+
+    /** Call this once per sample. */
+    public void update() {
+        update(table.recent());
+    }
+
+    private void update(List<LinuxProcess> processes) {
+        Set<Long> alive = processes.stream().map(LinuxProcess::pid).collect(Collectors.toCollection(HashSet::new));
         boolean hasExits = !alive.containsAll(parents.keySet());
         if (hasExits) {
             parents.replaceAll((_, parent) -> livingAncestor(parent, alive));
@@ -42,10 +48,7 @@ final class ProcessTree {
         }
         alive.removeAll(parents.keySet());
         for (long pid : alive) {
-            ProcStat stat = ProcStat.read(proc, pid);
-            if (stat != null) {
-                parents.put(pid, stat.parent());
-            }
+            table.get(pid).stat().ifPresent(stat -> parents.put(pid, stat.parent()));
         }
         if (hasExits || !alive.isEmpty()) {
             children.clear();
@@ -64,12 +67,12 @@ final class ProcessTree {
     }
 
     /** The next update reads this process again, because another one has taken its ID. */
-    void forget(long pid) {
+    public void forget(long pid) {
         parents.remove(pid);
     }
 
     /** The roots and their descendants, without the subtrees of {@code others}. */
-    Set<Long> below(Collection<Long> roots, Set<Long> others) {
+    public Set<Long> below(Collection<Long> roots, Set<Long> others) {
         Set<Long> found = new LinkedHashSet<>();
         Deque<Long> open = new ArrayDeque<>(roots);
         while (!open.isEmpty()) {
@@ -84,28 +87,11 @@ final class ProcessTree {
     }
 
     /** All processes but the kernel's threads. */
-    List<Long> userProcesses() {
+    public List<Long> userProcesses() {
         // In a container, process 2 is an ordinary one with a parent.
         long kernel = parents.getOrDefault(KTHREADD, 1L) == 0 ? KTHREADD : -1;
         return parents.keySet().stream()
                 .filter(pid -> pid != kernel && parents.getOrDefault(pid, 0L) != kernel)
                 .toList();
-    }
-
-    /** The first process or thread IDs in a directory. */
-    static List<Long> ids(Path directory, int limit) {
-        List<Long> ids = new ArrayList<>();
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
-            for (Path entry : entries) {
-                double id = KernelText.field(String.valueOf(entry.getFileName()), 0);
-                if (id > 0 && ids.add((long) id) && ids.size() >= limit) {
-                    break;
-                }
-            }
-        } catch (IOException | DirectoryIteratorException e) {
-            // The process has exited.
-            return List.of();
-        }
-        return ids;
     }
 }

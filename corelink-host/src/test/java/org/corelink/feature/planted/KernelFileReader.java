@@ -1,0 +1,10 @@
+package org.corelink.feature.planted;
+
+import java.nio.file.Path;
+import org.corelink.linux.ProcFiles;
+
+record KernelFileReader(Path file) {
+    String read() {
+        return ProcFiles.read(file);
+    }
+}
