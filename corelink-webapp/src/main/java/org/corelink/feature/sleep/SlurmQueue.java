@@ -1,12 +1,12 @@
 package org.corelink.feature.sleep;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
 import org.corelink.feature.sleep.HostUse.Kind;
-import org.corelink.linux.ProcessTable;
+import org.corelink.node.slurm.SlurmJobs;
 import org.corelink.shared.Impure;
 
 /**
@@ -17,22 +17,15 @@ import org.corelink.shared.Impure;
  */
 @Impure
 record SlurmQueue(Path root, ProgramRunner programs) {
-    private static final Command SQUEUE =
-            Command.of("squeue", "--all", "--noheader", "--nodelist=localhost", "--format=%i");
 
     List<HostUse> jobs() throws InterruptedException {
-        boolean isComputeNode = ProcessTable.under(root).scan().stream()
-                .anyMatch(process -> process.name().equals("slurmd"));
-        if (!isComputeNode) {
-            return List.of();
+        try {
+            return new SlurmJobs(root, System.getenv(), programs, InstantSource.system())
+                    .jobNames().stream()
+                            .map(job -> new HostUse(Kind.JOB, "Slurm job " + job))
+                            .toList();
+        } catch (IOException e) {
+            return List.of(HostUse.unknown("Slurm jobs can't be listed (" + e.getMessage() + ")"));
         }
-        ProgramResult result = programs.run(SQUEUE);
-        if (!result.isSuccess()) {
-            return List.of(HostUse.unknown("Slurm jobs can't be listed (" + result.failure() + ")"));
-        }
-        return result.text()
-                .lines()
-                .map(job -> new HostUse(Kind.JOB, "Slurm job " + job))
-                .toList();
     }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,6 +26,9 @@ final class ControllerCache {
     private static final Duration JOB_INTERVAL = Duration.ofMinutes(1);
 
     private Map<String, SlurmJob> jobs = Map.of();
+    /** The {@link SlurmCommands#status} of each job just before its details were read. */
+    private final Map<String, String> statuses = new HashMap<>();
+
     private Map<String, LocalJob> lastLocal = Map.of();
     private @Nullable String node;
     private NodeUsage usage = new NodeUsage("", 0);
@@ -73,6 +77,7 @@ final class ControllerCache {
             failure = null;
         } catch (IOException e) {
             failure = e.getMessage();
+            statuses.clear();
             node = null;
             // A requeued job can have other GPUs than before.
             jobs = new TreeMap<>(jobs);
@@ -113,7 +118,7 @@ final class ControllerCache {
                     found.put(id, known);
                 }
             } else {
-                commands.job(id, name)
+                details(commands, id, name, started.contains(id) ? null : known)
                         .or(() ->
                                 Optional.ofNullable(known).filter(_ -> isLocal).map(SlurmJob::released))
                         .ifPresent(job -> found.put(id, job));
@@ -123,7 +128,7 @@ final class ControllerCache {
         if (units(found) < used.units()) {
             for (String id : commands.jobIds(name)) {
                 if (!found.containsKey(id)) {
-                    commands.job(id, name).ifPresent(job -> found.put(id, job));
+                    details(commands, id, name, null).ifPresent(job -> found.put(id, job));
                 }
             }
             used = commands.usage(name);
@@ -133,7 +138,20 @@ final class ControllerCache {
                 .removeIf(job ->
                         !lastLocal.containsKey(job.getKey()) && job.getValue().units() == 0);
         jobs = found;
+        statuses.keySet().retainAll(found.keySet());
         usage = used;
+    }
+
+    /** Details are expensive for the controller, so they are only read again if the job's status has changed. */
+    private Optional<SlurmJob> details(SlurmCommands commands, String id, String name, @Nullable SlurmJob known)
+            throws IOException, InterruptedException {
+        Optional<String> status = commands.status(id);
+        if (known != null && status.isPresent() && status.get().equals(statuses.get(id))) {
+            return Optional.of(known);
+        }
+        Optional<SlurmJob> job = commands.job(id, name);
+        statuses.put(id, status.orElse(""));
+        return job;
     }
 
     private static long units(Map<String, SlurmJob> jobs) {

@@ -26,8 +26,7 @@ import org.corelink.gpu.host.GpuVendor;
 
 /**
  * How Slurm counts the GPUs of a node. Since Slurm 21.08, the number of a GPU is its position in a list that follows from the file
- * {@code gres.conf}. It can differ from the index and from the number of the device file. A node with several types of GPUs has them
- * in the order of {@code Gres=} in {@code slurm.conf}. If the order is not certain, no number is known.
+ * {@code gres.conf}. It can differ from the index and from the number of the device file. Without AutoDetect, a node with several types of GPUs has them in the order of {@code Gres=} in {@code slurm.conf}. If the order is not certain, no number is known.
  *
  * @param autoDetect how Slurm finds the GPUs: {@code nvml}, {@code rsmi}, ...; {@code off} if the file lists them
  * @param devices the GPUs that the file lists, in its order
@@ -226,10 +225,12 @@ record GresConf(String autoDetect, List<Device> devices, List<String> types) {
                 .sorted(Comparator.comparingInt(
                         gpu -> detection.isByIndex ? gpu.getValue().index() : 0))
                 .toList();
-        return byType(found, gpu -> typeOf(gpu.getValue())).stream()
-                .flatMap(gpu -> Collections.nCopies(detection.isByIndex ? parts(gpu.getValue()) : 1, gpu).stream())
-                .map(Map.Entry::getKey)
-                .toList();
+        return (autoDetect.equals(OFF) ? byType(found, gpu -> typeOf(gpu.getValue())) : found)
+                .stream()
+                        .flatMap(gpu ->
+                                Collections.nCopies(detection.isByIndex ? parts(gpu.getValue()) : 1, gpu).stream())
+                        .map(Map.Entry::getKey)
+                        .toList();
     }
 
     /** GPUs in the order of the types; none if there are several types in an unknown order. */
@@ -244,7 +245,7 @@ record GresConf(String autoDetect, List<Device> devices, List<String> types) {
                 : List.of();
     }
 
-    /** The type with the longest name that is a part of the model, as Slurm assigns detected GPUs; empty if there is none. */
+    /** The type with the longest name that is a part of the model; empty if there is none. */
     private String typeOf(Gpu gpu) {
         String model = gpu.model().toLowerCase(Locale.ROOT).replace(' ', '_');
         return types.stream()

@@ -58,7 +58,7 @@ final class ScontrolOutput {
 
     private ScontrolOutput() {}
 
-    /** The GPUs, shards and MPS shares in use, from {@code show node}. */
+    /** The GPUs, shards and MPS shares in use. */
     record NodeUsage(String text, long units) {}
 
     static NodeUsage node(String output) throws IOException {
@@ -66,7 +66,10 @@ final class ScontrolOutput {
             throw new IOException("unexpected output from scontrol show node");
         }
         // The line is missing if the cluster has no GRES.
-        String used = first(USED, output).orElse("");
+        return usage(first(USED, output).orElse(""));
+    }
+
+    static NodeUsage usage(String used) {
         return new NodeUsage(used, units(gpuItems(used)));
     }
 

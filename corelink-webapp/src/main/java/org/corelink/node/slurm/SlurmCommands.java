@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.corelink.exec.Command;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
@@ -13,7 +14,8 @@ import org.corelink.linux.HostCounters;
 import org.corelink.node.slurm.ScontrolOutput.NodeUsage;
 import org.corelink.shared.PrintableText;
 
-/** Runs {@code scontrol} and {@code squeue}. Each method throws an IOException with the cause if it gets no usable response. */
+/** Runs Slurm's commands. {@code scontrol show} downloads the records of all nodes, so polling uses {@code sinfo} and {@code squeue}.
+ * Each method throws an IOException with the cause if it gets no usable response. */
 record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Pattern JOB_ID = Pattern.compile("[0-9]{1,10}");
@@ -38,7 +40,37 @@ record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) {
     }
 
     NodeUsage usage(String node) throws IOException, InterruptedException {
-        return ScontrolOutput.node(output("scontrol", "--all", "--details", "show", "node", node));
+        Optional<String> used = lines(
+                        "sinfo", "--all", "--noheader", "--Node", "--nodes=" + node, "--Format=GresUsed:4096")
+                .findFirst();
+        // sinfo prints nothing for an unknown node, or if PrivateData hides its partitions.
+        return used.isPresent()
+                ? ScontrolOutput.usage(used.get())
+                : ScontrolOutput.node(output("scontrol", "--all", "--details", "show", "node", node));
+    }
+
+    /** A text that changes whenever the job's {@link #job details} do; empty if squeue doesn't list the job. */
+    Optional<String> status(String id) throws IOException, InterruptedException {
+        return JOB_ID.matcher(id).matches()
+                ? lines("squeue", "--all", "--noheader", "--states=all", "--format=%A %i %T %S %e %N", "--jobs=" + id)
+                        .filter(line -> line.startsWith(id + " "))
+                        .findFirst()
+                : Optional.empty();
+    }
+
+    /** The names of the jobs on this node, as users know them. */
+    List<String> jobNames() throws IOException, InterruptedException {
+        return output("squeue", "--all", "--noheader", "--nodelist=localhost", "--format=%i")
+                .lines()
+                .toList();
+    }
+
+    /** No lines if the command exits with an error, which scontrol then explains. */
+    private Stream<String> lines(String... command) throws IOException, InterruptedException {
+        ProgramResult result = run(command);
+        return result instanceof ProgramResult.Ended && !result.isSuccess()
+                ? Stream.empty()
+                : output(command[0], result).lines().map(String::strip).filter(line -> !line.isEmpty());
     }
 
     /** A job's allocation on a node; empty if it isn't running, or if PrivateData hides it from this user. */

@@ -24,6 +24,7 @@ import org.corelink.node.reservation.Allocations;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.slurm.SlurmProcesses.LocalJob;
 import org.corelink.shared.Impure;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the GPUs that Slurm has allocated on this node. The node shows which jobs are running, and the controller says which GPUs they hold.
@@ -69,10 +70,7 @@ public final class SlurmJobs implements AllocationSource {
     public Allocations read(List<Gpu> gpus, boolean skipCache) throws IOException, InterruptedException {
         List<LinuxProcess> running = daemons.scan(skipCache);
         Map<String, LocalJob> local = processes.jobs(running);
-        LinuxProcess slurmd = running.stream()
-                .filter(daemon -> daemon.name().equals(NODE_DAEMON))
-                .findFirst()
-                .orElse(null);
+        LinuxProcess slurmd = nodeDaemon(running);
         // Allocations outlive a restart of slurmd.
         if (slurmd == null
                 && local.isEmpty()
@@ -96,6 +94,21 @@ public final class SlurmJobs implements AllocationSource {
             });
         }
         return findings.result();
+    }
+
+    /** Asks the controller for the names of all jobs on this node, with or without GPUs. Empty if slurmd isn't running. */
+    public List<String> jobNames() throws IOException, InterruptedException {
+        LinuxProcess slurmd = nodeDaemon(daemons.scan(true));
+        return slurmd == null
+                ? List.of()
+                : new SlurmCommands(SlurmInstallation.find(root, environment, slurmd), runner).jobNames();
+    }
+
+    private static @Nullable LinuxProcess nodeDaemon(List<LinuxProcess> running) {
+        return running.stream()
+                .filter(daemon -> daemon.name().equals(NODE_DAEMON))
+                .findFirst()
+                .orElse(null);
     }
 
     /** The result of one read. */

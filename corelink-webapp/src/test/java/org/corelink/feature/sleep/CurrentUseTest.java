@@ -29,7 +29,8 @@ class CurrentUseTest {
     Path root;
 
     private FakeHost host;
-    private ProgramRunner squeue = (command, _) -> new ProgramResult.NotInstalled(command);
+    private ProgramRunner squeue =
+            (command, _) -> new ProgramResult.Ended(command, 127, "", "env: squeue: No such file or directory");
 
     @BeforeEach
     void createHost() throws Exception {
@@ -112,7 +113,8 @@ class CurrentUseTest {
     @Test
     void slurmIsAskedOnAComputeNode() throws Exception {
         host.write("proc/40/comm", "slurmd\n");
-        assertThat(now()).isEqualTo("UNKNOWN Slurm jobs can't be listed (squeue is not installed)");
+        host.write("proc/40/status", "Uid:\t0\t0\t0\t0\n");
+        assertThat(now()).isEqualTo("UNKNOWN Slurm jobs can't be listed (squeue isn't installed)");
         squeue = (command, _) -> new ProgramResult.Ended(command, 0, "12_3\n", "");
         assertThat(now()).isEqualTo("JOB Slurm job 12_3");
         squeue = (command, _) -> new ProgramResult.Ended(command, 0, "", "");

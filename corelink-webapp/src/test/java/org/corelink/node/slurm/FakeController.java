@@ -9,13 +9,14 @@ import org.corelink.exec.Command;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
 
-/** Responds like scontrol and squeue on a node named vm. */
+/** Responds like scontrol, sinfo and squeue on a node named vm. */
 final class FakeController implements ProgramRunner {
     final Map<String, String> jobs = new TreeMap<>();
     final List<String> requests = new ArrayList<>();
     List<String> lastCommand = List.of();
     String gresUsed = "gpu:0";
     boolean isDown;
+    boolean hidesPartitions;
 
     /** A running job of anna, shortened. */
     static String job(String id, String gres) {
@@ -39,14 +40,22 @@ final class FakeController implements ProgramRunner {
         if (last.equals("aliases")) {
             return new ProgramResult.Ended(command, 0, "vm\n", "");
         }
-        String kind = lastCommand.contains("squeue") ? "squeue" : lastCommand.get(lastCommand.size() - 2);
-        requests.add(kind.equals("job") ? "job " + last : kind);
+        String id = last.replace("--jobs=", "");
+        String kind = lastCommand.contains("sinfo")
+                ? "sinfo"
+                : !id.equals(last)
+                        ? "status"
+                        : lastCommand.contains("squeue") ? "squeue" : lastCommand.get(lastCommand.size() - 2);
+        requests.add(kind.equals("job") || kind.equals("status") ? kind + " " + id : kind);
         if (isDown) {
             return new ProgramResult.TimedOut(command, "");
         }
         String output =
                 switch (kind) {
                     case "squeue" -> String.join("\n", jobs.keySet());
+                    case "sinfo" -> hidesPartitions ? "" : (gresUsed + "   \n").repeat(2);
+                    case "status" ->
+                        jobs.containsKey(id) ? id + " " + jobs.get(id).hashCode() + "\n" : null;
                     case "node" -> "NodeName=" + last + " Arch=x86_64\n   GresUsed=" + gresUsed + "\n";
                     default -> jobs.get(last);
                 };

@@ -95,6 +95,20 @@ class GresConfTest {
                 .isEqualTo(first == null ? Set.of() : Set.of(first));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"gpu:a6000:2,gpu:rtx_4090:2", "gpu:rtx_4090:2,gpu:a6000:2", "gpu:1g.5gb:2,gpu:3g.20gb:2", "gpu:4"})
+    void autoDetectIgnoresTheOrderOfTypes(String gres) {
+        SortedMap<String, Gpu> gpus = new TreeMap<>();
+        for (int i = 0; i < 4; i++) {
+            gpus.put("/dev/nvidia" + i, card(i, "a").withModel(i < 2 ? "GeForce RTX 4090" : "RTX A6000"));
+        }
+        assertThat(GresConf.parse("AutoDetect=nvml", "NodeName=ws09 Gres=" + gres, "ws09")
+                        .indexes(Set.of(2, 3), gpus))
+                .contains(Set.of(2, 3));
+    }
+
     @Test
     void aTypeCanBeANumber() {
         String gres = "Name=gpu Type=4090 File=/dev/nvidia[0-1]\nName=gpu Type=3090 File=/dev/nvidia[2-3]";

@@ -123,18 +123,26 @@ class SlurmJobsTest {
             assertThat(found()).isEmpty();
             now = now.plusSeconds(600);
             assertThat(found()).isEmpty();
-            assertThat(controller.requests).containsExactly("job 1", "node", "node");
+            assertThat(controller.requests).containsExactly("status 1", "job 1", "sinfo", "sinfo");
         }
 
         @Test
         void theControllerIsAskedRarelyWhileNothingChanges() throws Exception {
             step(1, "step_0");
             allocate(1, "gpu:1(IDX:0)", "gpu:1");
-            for (int second = 0; second < 60; second += 5) {
+            for (int second = 0; second <= 60; second += 5) {
                 assertThat(found()).hasSize(1);
                 now = now.plusSeconds(5);
             }
-            assertThat(controller.requests).containsExactly("job 1", "node", "node", "node", "node");
+            assertThat(controller.requests)
+                    .containsExactly("status 1", "job 1", "sinfo", "sinfo", "sinfo", "sinfo", "status 1", "sinfo");
+        }
+
+        @Test
+        void scontrolCountsTheGpusIfSinfoDoesNotShowTheNode() throws Exception {
+            controller.hidesPartitions = true;
+            allocate(1, "gpu:1(IDX:2)", "gpu:1");
+            assertThat(found()).containsExactly(job("1", null, 2));
         }
 
         @Test
@@ -243,7 +251,7 @@ class SlurmJobsTest {
             Files.createSymbolicLink(root.resolve("proc/5/exe"), root.resolve("apps/sbin/" + program));
             assertThat(found()).isEmpty();
             String command = String.join(" ", controller.lastCommand);
-            assertThat(command).endsWith("show node node7");
+            assertThat(command).contains("--nodes=node7 ");
             assertThat(command.contains("apps/bin")).isEqualTo(isUsed);
             assertThat(command.contains("site/slurm.conf")).isEqualTo(isUsed);
         }
@@ -276,7 +284,7 @@ class SlurmJobsTest {
         void otherStepsAreNoEvidence(String step) throws Exception {
             step(5, step, "SLURM_JOB_ID=5", NODE, "SLURM_STEP_GPUS=0", "SLURM_JOB_GPUS=0", "SLURM_GPUS_ON_NODE=1");
             assertThat(found()).containsExactly(unidentified("5"));
-            assertThat(read().warnings()).anyMatch(line -> line.contains("job 5 (scontrol timed out"));
+            assertThat(read().warnings()).anyMatch(line -> line.contains("job 5 (squeue timed out"));
         }
 
         /** The step variable is that of the job in which this one was submitted. */
