@@ -1,4 +1,4 @@
-# Prepares a test host for Docker or containerd. Writes /root/image.tar, the image localhost/work:1 in the format of "docker save".
+# Prepares a test host for Docker, Podman or containerd. Writes /root/image.tar, the image localhost/work:1 in the format of "docker save".
 # It has BusyBox, and the command "idle [SECONDS]", which waits and exits at SIGTERM even as process 1.
 cd "$(mktemp -d)"
 mkdir -p root/{bin,etc,tmp}
@@ -16,7 +16,7 @@ echo '[{"RepoTags": ["localhost/work:1"], "Config": "config.json", "Layers": ["l
 tar -cf /root/image.tar config.json layer.tar manifest.json
 
 # The runtimes' overlay file systems can't be stacked on that of the host.
-for directory in /var/lib/{containerd,docker}; do
+for directory in /var/lib/{containerd,containers,docker}; do
     mkdir -p "$directory"
     mountpoint -q "$directory" || mount -t tmpfs -o mode=711 tmpfs "$directory"
 done

@@ -17,7 +17,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.files.BlockingThreads;
 import org.corelink.files.ForeignFile;
@@ -26,6 +25,7 @@ import org.corelink.linux.LinuxProcess;
 import org.corelink.linux.RunningProcess;
 import org.corelink.linux.Uptime;
 import org.corelink.shared.JsonObject;
+import org.corelink.shared.PrintableText;
 
 /**
  * Finds the user of a container. Its user ids are not those of the host: id 1000 of an image is not the first account here. So only what is
@@ -36,6 +36,7 @@ public final class ContainerUsers {
     public static final String LABEL = "corelink.user";
 
     private static final int MOST = 1_024;
+    private static final int MAX_ERROR_LENGTH = 300;
 
     /** Accounts of persons begin here on all distributions. The account "nobody" ends them. */
     private static final long FIRST_PERSON = 1_000;
@@ -229,11 +230,20 @@ public final class ContainerUsers {
 
     private Optional<JsonObject> query(ProcessContainer container, String... arguments)
             throws InterruptedException, TimeoutException {
-        ProgramResult result = runner.run(Command.of(Stream.concat(Stream.of(container.program()), Stream.of(arguments))
-                .toArray(String[]::new)));
+        ProgramResult result = container.ask(runner, arguments);
         if (result instanceof ProgramResult.TimedOut
                 || (!result.isSuccess() && result.failure().contains(NO_ENGINE))) {
             throw new TimeoutException(result.failure());
+        }
+        if (result instanceof ProgramResult.Ended && !result.isSuccess()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Can''t read the name and labels of container {0} ({1}), so its owner may be wrong or unknown. {2}",
+                    container.id(),
+                    PrintableText.clean(result.failure(), MAX_ERROR_LENGTH),
+                    container.isPodman()
+                            ? "The service needs Podman's socket: sudo systemctl enable --now podman.socket"
+                            : "Check that CoreLink's account can run docker inspect on it.");
         }
         try {
             return result.isSuccess() ? Optional.of(JsonObject.read(result.text())) : Optional.empty();

@@ -2,6 +2,7 @@ package org.corelink.exec;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.corelink.linux.LinuxProcess;
 
 /**
@@ -17,6 +18,11 @@ public record ProcessContainer(String id, String program) {
     /** LXC, LXD and Incus since version 3, and systemd-nspawn as a service and on the command line. */
     private static final String MACHINE = "[/:](?:lxc(?:\\.payload[./]|/)|systemd-nspawn@|machine-(?!qemu))"
             + "([^/\\n]+?)(?:\\.service|\\.scope)?(?:/|$)";
+
+    private static final String PODMAN = "podman";
+
+    /** Named here, because an admin's default connection can be to another host. */
+    private static final String PODMAN_SOCKET = "unix:///run/podman/podman.sock";
 
     private static final Pattern GROUP = Pattern.compile(ENGINE, Pattern.MULTILINE);
     private static final Pattern OUTERMOST = Pattern.compile(MACHINE + "|" + ENGINE, Pattern.MULTILINE);
@@ -44,7 +50,25 @@ public record ProcessContainer(String id, String program) {
     }
 
     private static String program(String groups, String id) {
-        return groups.matches("(?s).*libpod-(payload-)?" + id + ".*") ? "podman" : "docker";
+        return groups.matches("(?s).*libpod-(payload-)?" + id + ".*") ? PODMAN : "docker";
+    }
+
+    /** Runs a command of its engine. Podman has no daemon and can't open its database in the service's sandbox, so its socket is tried next. */
+    public ProgramResult ask(ProgramRunner runner, String... arguments) throws InterruptedException {
+        ProgramResult direct = runner.run(command(Stream.of(program), arguments));
+        if (!isPodman() || direct.isSuccess() || !(direct instanceof ProgramResult.Ended)) {
+            return direct;
+        }
+        ProgramResult remote = runner.run(command(Stream.of(program, "--url", PODMAN_SOCKET), arguments));
+        return remote.isSuccess() || remote instanceof ProgramResult.TimedOut ? remote : direct;
+    }
+
+    private static Command command(Stream<String> start, String... arguments) {
+        return Command.of(Stream.concat(start, Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    boolean isPodman() {
+        return program.equals(PODMAN);
     }
 
     /** Whether it is like a virtual machine, with an operating system and accounts of its own. */

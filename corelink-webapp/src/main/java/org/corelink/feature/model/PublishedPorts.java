@@ -4,7 +4,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.exec.Command;
 import org.corelink.exec.ProcessContainer;
 import org.corelink.exec.ProgramResult;
 import org.corelink.exec.ProgramRunner;
@@ -66,8 +65,7 @@ record PublishedPorts(ProgramRunner runner) {
 
     /** The same as Docker or Podman reports it. */
     Optional<InetSocketAddress> of(ProcessContainer container, int port) throws InterruptedException {
-        ProgramResult result = runner.run(
-                Command.of(container.program(), "inspect", "--type=container", "--format", FORMAT, container.id()));
+        ProgramResult result = container.ask(runner, "inspect", "--type=container", "--format", FORMAT, container.id());
         try {
             return result.isSuccess()
                     ? JsonObject.read(result.text()).list(port + "/tcp", JsonObject.class).stream()
