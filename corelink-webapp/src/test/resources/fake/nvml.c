@@ -240,6 +240,7 @@ const char *nvmlErrorString(int result) {
     switch (result) {
         case 1: return "Uninitialized";
         case 4: return "Insufficient Permissions";
+        case 8: return "Insufficient External Power";
         case 9: return "Driver Not Loaded";
         case 14: return "Corrupted infoROM";
         case 15: return "GPU is lost";
@@ -533,6 +534,81 @@ int nvmlDeviceGetGpuInstanceId(device *d, unsigned *out) { return number32(d, "i
 int nvmlDeviceGetComputeInstanceId(device *d, unsigned *out) { return number32(d, "compute", out); }
 int nvmlDeviceGetAttributes_v2(device *d, unsigned *out) { return number32(d, "processors", out); }
 int nvmlEventSetWait_v2(u64 set, nvmlEventData_t *out, unsigned timeout) { return nvmlEventSetWait(set, out, timeout); }
+
+typedef struct { char cluster[16]; unsigned status, clique; unsigned char state; } nvmlGpuFabricInfo_t;
+typedef struct { unsigned version; char cluster[16]; unsigned status, clique; unsigned char state; unsigned health; } nvmlGpuFabricInfo_v2_t;
+
+static int fabric(device *d, unsigned char *state, unsigned *status) {
+    unsigned found = 0;
+    int result = number32(d, "fabric.state", &found);
+    *state = (unsigned char)found;
+    *status = SUCCESS;
+    number32(d, "fabric.status", status);
+    return result;
+}
+
+int nvmlDeviceGetGpuFabricInfo(device *d, nvmlGpuFabricInfo_t *out) { return fabric(d, &out->state, &out->status); }
+
+int nvmlDeviceGetGpuFabricInfoV(device *d, nvmlGpuFabricInfo_v2_t *out) {
+    return out->version == (sizeof *out | 2 << 24) ? fabric(d, &out->state, &out->status) : 25;
+}
+
+int nvmlDeviceGetVirtualizationMode(device *d, unsigned *out) { return number32(d, "virtualization", out); }
+
+typedef struct { unsigned code, featureState; char info[128], product[128]; unsigned featureEnabled, expiry[4]; } nvmlGridLicensableFeature_t;
+typedef struct { unsigned supported, licensableFeaturesCount; nvmlGridLicensableFeature_t gridLicensableFeatures[3]; } nvmlGridLicensableFeatures_t;
+
+/* "GPU.licensed" is the state of the second of two features. */
+int nvmlDeviceGetGridLicensableFeatures_v4(device *d, nvmlGridLicensableFeatures_t *out) {
+    *out = (nvmlGridLicensableFeatures_t){1, 2, {{.code = 1}, {.code = 4, .featureEnabled = 1}}};
+    return number32(d, "licensed", &out->gridLicensableFeatures[1].featureState);
+}
+
+typedef struct { unsigned environment, ccFeature, tools; } nvmlConfComputeSystemState_t;
+
+/* The keys of GPU 0 stand for the system. */
+int nvmlSystemGetConfComputeState(nvmlConfComputeSystemState_t *out) { return number32(&devices[0][MAX_PARTS], "confidential", &out->ccFeature); }
+int nvmlSystemGetConfComputeGpusReadyState(unsigned *out) { return number32(&devices[0][MAX_PARTS], "confidential.ready", out); }
+
+typedef struct { device *of; u64 order; } gpm_sample;
+typedef struct { unsigned version, isSupportedDevice; } nvmlGpmSupport_t;
+typedef struct { unsigned id; int nvmlReturn; double value; char *names[3]; } nvmlGpmMetric_t;
+typedef struct { unsigned version, numMetrics; gpm_sample *sample1, *sample2; nvmlGpmMetric_t metrics[333]; } nvmlGpmMetricsGet_t;
+
+static int gpm_allocated;
+static u64 gpm_taken;
+
+int nvmlGpmQueryDeviceSupport(device *d, nvmlGpmSupport_t *out) { return out->version == 1 ? number32(d, "gpm", &out->isSupportedDevice) : 25; }
+
+/* Runs out of memory if samples leak. */
+int nvmlGpmSampleAlloc(gpm_sample **out) {
+    if (gpm_allocated > (int)count) return 20;
+    gpm_allocated++;
+    *out = calloc(1, sizeof **out);
+    return SUCCESS;
+}
+
+int nvmlGpmSampleFree(gpm_sample *sample) { gpm_allocated--; free(sample); return SUCCESS; }
+
+int nvmlGpmSampleGet(device *d, gpm_sample *sample) {
+    unsigned supported;
+    *sample = (gpm_sample){d, ++gpm_taken};
+    return number32(d, "gpm", &supported);
+}
+
+/* "GPU.gpm.ID" is the metric with that number. */
+int nvmlGpmMetricsGet(nvmlGpmMetricsGet_t *get) {
+    if (get->version != 1) return 25;
+    if (get->sample1->of != get->sample2->of || get->sample1->order >= get->sample2->order) return INVALID;
+    for (unsigned i = 0; i < get->numMetrics; i++) {
+        char name[32];
+        const char *value;
+        snprintf(name, sizeof name, "gpm.%u", get->metrics[i].id);
+        get->metrics[i].nvmlReturn = text_of(get->sample1->of, name, &value);
+        if (get->metrics[i].nvmlReturn == SUCCESS) get->metrics[i].value = atof(value);
+    }
+    return SUCCESS;
+}
 #endif
 
 #ifdef COMPARISON

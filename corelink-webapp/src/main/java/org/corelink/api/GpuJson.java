@@ -128,6 +128,7 @@ final class GpuJson {
     private static void process(JsonFields json, GpuProcess process, NodeState node) {
         json.number("pid", process.pid())
                 .text("type", EnumWords.of(process.type()))
+                .text("kind", EnumWords.of(process.kind()))
                 .number("memoryUsedBytes", bytes(process.memoryMiB()))
                 .text("user", process.owner().user())
                 .flag(

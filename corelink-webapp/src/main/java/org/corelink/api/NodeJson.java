@@ -113,6 +113,8 @@ final class NodeJson {
                                 .number("bitsPerSecond", Unit.SPEED.toJson(port.mbit()))
                                 .number("bestBitsPerSecond", Unit.SPEED.toJson(port.bestMbit()))
                                 .number("downs", port.downs()))
+                .texts("readOnlyMounts", machine.mountFaults().readOnly())
+                .texts("missingMounts", machine.mountFaults().missing())
                 .texts("restartPackages", machine.restart());
     }
 

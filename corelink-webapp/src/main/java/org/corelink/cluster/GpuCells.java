@@ -194,6 +194,9 @@ final class GpuCells {
             case NODE_OFFLINE, PROCESS, FAULT, UNSPECIFIED -> processes == null ? UNKNOWN_USER : Cell.NONE;
             case JOB, RESERVED -> Cell.of(FLAG + " reserved").withHint(reason.describe());
             case UNLISTED_LOAD, UNLISTED_MEMORY -> Cell.of("in use").withHint(reason.describe());
+            case DESKTOP -> Cell.of("desktop").withHint(reason.describe());
+            case UNUSABLE ->
+                Cell.of("unusable").withHint(row.gpu() == null ? reason.describe() : reason.describe(row.gpu()));
             case RECENT_USE -> Cell.of("recently used").withHint(reason.describe());
             case MAINTENANCE -> Cell.of("maintenance");
             case NO_DATA -> Cell.of("unknown").withHint(reason.describe());

@@ -143,7 +143,8 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
         if (processes == null || processes.isEmpty()) {
             return List.of();
         }
-        return computing()
+        return reading()
+                .jobs()
                 .map(process -> process.owner().user())
                 .filter(Objects::nonNull)
                 .distinct()
@@ -153,7 +154,8 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** Whether each process of this user on the GPU could belong to somebody else. */
     boolean isGuessed(String user) {
-        return computing()
+        return reading()
+                .jobs()
                 .map(GpuProcess::owner)
                 .filter(owner -> user.equals(owner.user()))
                 .allMatch(GpuProcess.Owner::isGuess);
@@ -166,7 +168,8 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** The names of the programs that compute on the GPU. */
     List<String> programs() {
-        return computing()
+        return reading()
+                .jobs()
                 .map(node.state()::title)
                 .filter(Objects::nonNull)
                 .distinct()
@@ -176,7 +179,8 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** {@code "anna train.py"}: the user and the program of each process that computes on the GPU, each once. */
     public List<String> runs() {
-        return computing()
+        return reading()
+                .jobs()
                 .map(GpuProcess::owner)
                 .filter(owner -> owner.user() != null && owner.program() != null)
                 .map(owner -> owner.user() + " " + owner.program())
@@ -187,18 +191,12 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** For how long the oldest process has computed on the GPU; null if that is unknown, or there is none. */
     public @Nullable Long runningSeconds() {
-        return computing()
+        return reading()
+                .jobs()
                 .map(process -> node.state().runningSeconds(process))
                 .filter(Objects::nonNull)
                 .max(Comparator.naturalOrder())
                 .orElse(null);
-    }
-
-    /** Its processes except those that only show a desktop. */
-    private Stream<GpuProcess> computing() {
-        return Stream.ofNullable(reading().processes())
-                .flatMap(List::stream)
-                .filter(process -> FreeGpu.occupies(process, reading()));
     }
 
     private static @Nullable Long minutes(@Nullable Long seconds) {

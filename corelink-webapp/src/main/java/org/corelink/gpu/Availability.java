@@ -34,6 +34,8 @@ public record Availability(int mask) {
         JOB(1, State.BUSY, "allocated to a job"),
         RESERVED(2, State.BUSY, "reserved"),
         FAULT(3, State.UNKNOWN, "not usable because of a fault"),
+        UNUSABLE(13, State.UNKNOWN, "not set up to run jobs"),
+        DESKTOP(12, State.BUSY, "in use by desktop applications"),
         UNLISTED_LOAD(4, State.BUSY, "in use by an unlisted process"),
         UNLISTED_MEMORY(5, State.BUSY, "memory in use by an unlisted process"),
         UNIDENTIFIED_JOB(6, State.UNKNOWN, "possibly allocated to a job whose GPUs can't be identified"),
@@ -56,6 +58,13 @@ public record Availability(int mask) {
         /** For people: {@code "allocated to a job"}. */
         public String describe() {
             return description;
+        }
+
+        /** The same, with the specific cause if this GPU reports one. */
+        public String describe(Gpu gpu) {
+            return this == UNUSABLE
+                    ? CudaObstacle.of(gpu).map(CudaObstacle::describe).orElse(description)
+                    : description;
         }
     }
 

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.linux.ProcFiles;
 
@@ -26,10 +26,7 @@ public record DeviceNodes(Path root) {
     public List<String> of(Gpu gpu) {
         List<String> files = new ArrayList<>();
         SysfsPcie.slot(String.valueOf(gpu.inventory().identity().busId())).ifPresent(slot -> {
-            Matcher number = NUMBER.matcher(ProcFiles.read(cards().resolve(slot).resolve("information")));
-            if (number.find()) {
-                files.add(NVIDIA + number.group(1));
-            }
+            fileIn(ProcFiles.read(cards().resolve(slot).resolve("information"))).ifPresent(files::add);
             ProcFiles.list(root.resolve("sys/bus/pci/devices").resolve(slot).resolve("drm"), "{card,renderD}*")
                     .forEach(node -> files.add("/dev/dri/" + node.getFileName()));
         });
@@ -49,6 +46,14 @@ public record DeviceNodes(Path root) {
             }
         }
         return byFile;
+    }
+
+    /** The device file that the driver's file {@code information} names. */
+    public static Optional<String> fileIn(String information) {
+        return NUMBER.matcher(information)
+                .results()
+                .map(number -> NVIDIA + number.group(1))
+                .findFirst();
     }
 
     private Path cards() {

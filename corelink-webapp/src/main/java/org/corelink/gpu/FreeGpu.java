@@ -4,12 +4,14 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
 import org.corelink.gpu.Availability.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the samples of a GPU say about its {@link Availability}. "Free" needs positive evidence: the GPU works, its memory usage is known
- * and explained by a desktop at most, and its utilization was below {@value #BUSY_PERCENT}% for a minute.
+ * What the samples of a GPU say about its {@link Availability}. "Free" needs positive evidence: the GPU works, no job is on it, its
+ * memory usage is known, and for a minute it had no more load than {@link DesktopUse a desktop} causes.
  *
  * <p>This is only a part of the evidence. To learn whether somebody can have a GPU, ask {@code NodeView.availability}.
  */
@@ -24,8 +26,11 @@ public final class FreeGpu {
 
     private static final int OVERHEAD_PERCENT = 10;
 
-    /** A process that only draws is a renderer or a game, and no desktop, if it takes this much memory. */
-    private static final int RENDERER_PERCENT = 25;
+    /** Such as {@code GRID V100D-32Q} and {@code A40-24C}. */
+    private static final Pattern VIRTUAL_GPU = Pattern.compile("^GRID |-[0-9]{1,3}[ABCQ]$");
+
+    /** A service explains no more than this. Beyond it, the MPS server holds the memory of clients that aren't listed. */
+    private static final int SERVICE_MIB = 256;
 
     /** When each GPU was last in use, by index. */
     private final Map<Integer, Long> busyNanos = new HashMap<>();
@@ -80,38 +85,57 @@ public final class FreeGpu {
         return availability(gpu, Availability.FREE).isFree();
     }
 
-    /** Whether a process holds memory on the GPU and does not use it. */
+    /** Whether a job holds memory on the GPU and does not use it. */
     public static boolean isIdle(Gpu gpu) {
         GpuReading reading = gpu.reading();
-        if (reading.utilizationPercent() == null || hasLoad(reading)) {
-            return false;
-        }
-        Availability found = ofSample(gpu);
-        return gpu.condition().isWorking()
+        // Without the list of processes, only its node can tell a desktop's memory from a job's.
+        return reading.utilizationPercent() != null
+                && !hasLoad(reading)
+                && gpu.condition().isWorking()
                 && !gpu.condition().isUnknownDevice()
-                && (found.has(Reason.PROCESS) || found.has(Reason.UNLISTED_MEMORY));
+                && isHeld(ofSample(gpu))
+                && (gpu.reported() == null || isHeld(availability(gpu, Availability.FREE)));
+    }
+
+    private static boolean isHeld(Availability found) {
+        return found.has(Reason.PROCESS) || found.has(Reason.UNLISTED_MEMORY);
+    }
+
+    /** The memory in use without that of a desktop; null if unknown. */
+    public static @Nullable Long memoryBeyondDesktop(GpuReading reading) {
+        Integer used = reading.memoryUsedMiB();
+        return used == null ? null : (Long) (used - DesktopUse.memoryMiB(reading));
     }
 
     private static Availability ofSample(Gpu gpu) {
         GpuReading reading = gpu.reading();
-        Availability found = usage(reading);
+        Availability found = usage(gpu);
         if (!gpu.condition().isWorking() || reading.value(GpuMetric.RECOVERY_ACTION) != null || isStuck(reading)) {
             found = found.with(Reason.FAULT);
+        }
+        if (CudaObstacle.of(gpu).isPresent()) {
+            found = found.with(Reason.UNUSABLE);
         }
         return gpu.condition().isUnknownDevice() ? found.with(Reason.NO_DATA) : found;
     }
 
-    private static Availability usage(GpuReading reading) {
+    private static Availability usage(Gpu gpu) {
+        GpuReading reading = gpu.reading();
         List<GpuProcess> processes = reading.processes();
-        if (processes != null && processes.stream().anyMatch(process -> occupies(process, reading))) {
+        if (reading.jobs().findAny().isPresent()) {
             return Availability.FREE.with(Reason.PROCESS);
         }
-        Boolean hasMemory = hasUnexplainedMemory(reading);
+        Boolean hasMemory = hasUnexplainedMemory(gpu);
         // Without a list of processes, nothing is unusual about a process that is not listed.
         if (processes == null && (hasLoad(reading) || Boolean.TRUE.equals(hasMemory))) {
             return Availability.FREE.with(Reason.PROCESS);
         }
-        Availability found = hasLoad(reading) ? Availability.FREE.with(Reason.UNLISTED_LOAD) : Availability.FREE;
+        Availability found = DesktopUse.holdsTooMuchMemory(reading) || DesktopUse.blocksCompute(gpu)
+                ? Availability.of(Reason.DESKTOP)
+                : Availability.FREE;
+        if (hasLoad(reading)) {
+            found = found.with(DesktopUse.isPresent(reading) ? Reason.DESKTOP : Reason.UNLISTED_LOAD);
+        }
         if (hasMemory == null) {
             return found.with(Reason.NO_DATA);
         }
@@ -120,7 +144,10 @@ public final class FreeGpu {
 
     private static boolean hasLoad(GpuReading reading) {
         Integer percent = reading.utilizationPercent();
-        return percent != null && percent >= BUSY_PERCENT && !isStuck(reading);
+        return percent != null
+                && percent >= BUSY_PERCENT
+                && !isStuck(reading)
+                && !DesktopUse.explainsLoad(reading, percent);
     }
 
     /** The driver reports a load that is known not to exist. */
@@ -132,7 +159,8 @@ public final class FreeGpu {
      * Whether more memory is in use than the listed processes explain; null if unknown. The driver does not list processes of other PID
      * namespaces, of Windows under WSL, and some that have just exited.
      */
-    private static @Nullable Boolean hasUnexplainedMemory(GpuReading reading) {
+    private static @Nullable Boolean hasUnexplainedMemory(Gpu gpu) {
+        GpuReading reading = gpu.reading();
         Integer used = reading.memoryUsedMiB();
         Integer total = reading.memoryTotalMiB();
         if (reading.isMemoryManagedByKernel()) {
@@ -144,30 +172,18 @@ public final class FreeGpu {
         }
         long unexplained = used;
         for (GpuProcess process : reading.processes() == null ? List.<GpuProcess>of() : reading.processes()) {
-            unexplained -= process.memoryMiB() == null ? 0 : process.memoryMiB();
+            int mib = Objects.requireNonNullElse(process.memoryMiB(), 0);
+            unexplained -= process.kind() == ProcessKind.SERVICE ? Math.min(mib, SERVICE_MIB) : mib;
         }
-        return unexplained >= OVERHEAD_MIB || 100 * unexplained >= (long) OVERHEAD_PERCENT * total;
+        return (unexplained >= OVERHEAD_MIB && !countsLargeReserveAsUsed(gpu))
+                || 100 * unexplained >= (long) OVERHEAD_PERCENT * total;
     }
 
-    /**
-     * Whether a process uses the GPU for more than a desktop. The driver lists a desktop as computing and drawing, like a simulator. Only
-     * the latter takes much memory.
-     */
-    public static boolean occupies(GpuProcess process, GpuReading reading) {
-        return switch (process.type()) {
-            case COMPUTE, MPS -> true;
-            case GRAPHICS -> Boolean.TRUE.equals(takes(process, RENDERER_PERCENT, reading));
-            case COMPUTE_AND_GRAPHICS -> !Boolean.FALSE.equals(takes(process, OVERHEAD_PERCENT, reading));
-        };
-    }
-
-    /** Whether a process takes this share of the GPU's memory, and more than a desktop does; null if unknown. */
-    private static @Nullable Boolean takes(GpuProcess process, int percent, GpuReading reading) {
-        Integer mib = process.memoryMiB();
-        Integer total = reading.memoryTotalMiB();
-        if (mib == null || total == null || total <= 0) {
-            return null;
-        }
-        return 100L * mib >= (long) (mib >= OVERHEAD_MIB ? percent : RENDERER_PERCENT) * total;
+    /** A vGPU reserves about 7% of its memory, and drivers before 510 report that as used. */
+    private static boolean countsLargeReserveAsUsed(Gpu gpu) {
+        String driver = gpu.inventory().identity().driver();
+        return driver != null
+                && driver.compareTo("510") < 0
+                && VIRTUAL_GPU.matcher(gpu.model()).find();
     }
 }

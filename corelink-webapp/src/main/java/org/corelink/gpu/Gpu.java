@@ -96,7 +96,12 @@ public record Gpu(
         Map<GpuMetric, Integer> values = new EnumMap<>(GpuMetric.class);
         values.putAll(reading.values());
         // Only the whole GPU has a load.
-        values.keySet().removeAll(Set.of(GpuMetric.UTILIZATION, GpuMetric.MEMORY_USED, GpuMetric.MEMORY_TOTAL));
+        values.keySet()
+                .removeAll(Set.of(
+                        GpuMetric.UTILIZATION,
+                        GpuMetric.MEMORY_USED,
+                        GpuMetric.MEMORY_TOTAL,
+                        GpuMetric.MEMORY_RESERVED));
         if (part.memoryUsedMiB() != null) {
             values.put(GpuMetric.MEMORY_USED, part.memoryUsedMiB());
         }
@@ -133,6 +138,10 @@ public record Gpu(
         values.putAll(reading.values());
         values.put(metric, value);
         return with(new GpuReading(values, reading.throttleReasons(), reading.processes()));
+    }
+
+    public Gpu with(GpuCondition newCondition) {
+        return new Gpu(inventory, reading, newCondition, reported);
     }
 
     public Gpu with(GpuReading newReading) {

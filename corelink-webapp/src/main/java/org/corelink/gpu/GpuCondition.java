@@ -2,6 +2,7 @@ package org.corelink.gpu;
 
 import java.util.Collection;
 import java.util.Locale;
+import java.util.Set;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +41,12 @@ public record GpuCondition(State state, @Nullable String reason) {
     /** Of a GPU that had readings before. */
     public static final GpuCondition NO_READINGS = new GpuCondition(State.UNKNOWN, "the driver gives no readings");
 
+    /** A GPU is hung if it returns errors for {@link #HUNG_ERRORS} of these. Broken fan and power sensors are common, and harmless. */
+    public static final Set<GpuMetric> VITAL =
+            Set.of(GpuMetric.UTILIZATION, GpuMetric.MEMORY_USED, GpuMetric.TEMPERATURE, GpuMetric.PERFORMANCE_STATE);
+
+    public static final int HUNG_ERRORS = 2;
+
     /** Former releases publish a pending replacement of rows as an error. */
     public GpuCondition {
         state = REMAPPING_PENDING.equals(reason) ? State.WORKING : state;
@@ -56,7 +63,8 @@ public record GpuCondition(State state, @Nullable String reason) {
     }
 
     /**
-     * Condition of a GPU from the errors and readings of a sample. A GPU that is lost, needs a reset, another action or a
+     * For a source without error codes: the condition of a GPU from the messages and readings of a sample.
+     * A GPU that is lost, needs a reset, another action or a
      * replacement is broken, even if some readings are available; one that only waits for a remapping works. Any other
      * error counts only if all readings are missing, because many GPUs have a broken fan sensor.
      *
@@ -85,6 +93,11 @@ public record GpuCondition(State state, @Nullable String reason) {
         boolean lost = fault.toLowerCase(Locale.ROOT).contains(LOST.toLowerCase(Locale.ROOT));
         return new GpuCondition(
                 lost ? State.LOST : State.ERROR, lost ? LOST : PrintableText.clean(fault, MAX_REASON_LENGTH));
+    }
+
+    /** A GPU that doesn't work, with the driver's message. */
+    public static GpuCondition error(String message) {
+        return new GpuCondition(State.ERROR, PrintableText.clean(message, MAX_REASON_LENGTH));
     }
 
     /** Whether all that is wrong are worn rows of its memory, which lasts until somebody acts. */

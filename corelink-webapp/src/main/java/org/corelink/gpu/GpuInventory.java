@@ -72,6 +72,17 @@ public record GpuInventory(
                 index, model, GpuIdentity.UNKNOWN, null, PowerLimits.UNKNOWN, pcie, MigPartition.UNKNOWN, null, null);
     }
 
+    public int activeNvLinks() {
+        return nvLinks == null
+                ? 0
+                : (int) nvLinks.stream().filter(NvLink::active).count();
+    }
+
+    /** Whether only one process can compute on it. */
+    public boolean isExclusive() {
+        return computeMode == ComputeMode.EXCLUSIVE_PROCESS || computeMode == ComputeMode.EXCLUSIVE_THREAD;
+    }
+
     public GpuInventory withIndex(int newIndex) {
         return new GpuInventory(
                 newIndex, model, identity, memoryMiB, powerLimits, pcie, mig, computeMode, nvLinks, topology);

@@ -139,7 +139,51 @@ public enum GpuMetric {
             Integer.MAX_VALUE,
             "stuckSeconds",
             "Seconds at full utilization with no process to explain it, in whole minutes"),
-    ASLEEP("asleep", 142, Unit.NUMBER, 1, 1, "asleep", "1 while the GPU is powered down to save energy");
+    ASLEEP("asleep", 142, Unit.NUMBER, 1, 1, "asleep", "1 while the GPU is powered down to save energy"),
+    CUDA_OBSTACLE(
+            "obstacle",
+            150,
+            Unit.NUMBER,
+            1,
+            255,
+            "cudaObstacle",
+            "Why CUDA can't use the GPU: 1 Fabric Manager, 2 MIG without instances, 4 vGPU host, 5 unlicensed vGPU, 6"
+                    + " confidential computing not ready"),
+    MEMORY_RESERVED(
+            "memdriver",
+            151,
+            Unit.MEMORY,
+            0,
+            1 << 24,
+            "memoryReservedBytes",
+            "GPU memory that the driver reserves, which is neither used nor free"),
+    EXPECTED_LANES(
+            "peerlanes",
+            152,
+            Unit.NUMBER,
+            1,
+            32,
+            "expectedPcieLanes",
+            "PCIe lanes that the GPU should have, while it has fewer"),
+    EXPECTED_NVLINKS(
+            "peerlinks",
+            153,
+            Unit.NUMBER,
+            1,
+            64,
+            "expectedNvlinks",
+            "Active NVLinks that the GPU should have, while it has fewer"),
+    SM_ACTIVITY("smactive", 154, Unit.PERCENT, 0, 100, "smActivePercent", "Fraction of the SMs that were busy"),
+    TENSOR_ACTIVITY(
+            "tensor",
+            155,
+            Unit.PERCENT,
+            0,
+            100,
+            "tensorActivePercent",
+            "Fraction of time during which the SMs ran tensor operations"),
+    DRAM_ACTIVITY(
+            "dram", 156, Unit.PERCENT, 0, 100, "dramActivePercent", "Fraction of the GPU memory bandwidth in use");
 
     /** The main metrics: every node publishes them, also where space is short. */
     public static final List<GpuMetric> MAIN = Arrays.stream(values())

@@ -12,10 +12,40 @@ import org.jspecify.annotations.Nullable;
  * @param type what it uses the GPU for
  * @param memoryMiB memory of the GPU that it uses, MiB, or null
  * @param owner who it is
+ * @param reportedKind what its node has decided; null if that says no more than {@link #kind} assumes anyway
  */
-public record GpuProcess(long pid, Type type, @Nullable Integer memoryMiB, Owner owner) {
+public record GpuProcess(
+        long pid,
+        Type type,
+        @Nullable Integer memoryMiB,
+        Owner owner,
+        @Nullable ProcessKind reportedKind) {
     /** Most processes of one GPU that are kept: those with the lowest ids. */
     public static final int MAX_PROCESSES = 256;
+
+    /** A process that its node hasn't classified. */
+    public GpuProcess(long pid, Type type, @Nullable Integer memoryMiB, Owner owner) {
+        this(pid, type, memoryMiB, owner, null);
+    }
+
+    public ProcessKind kind() {
+        return reportedKind == null ? KnownPrograms.assume(type, owner.program()) : reportedKind;
+    }
+
+    public boolean isJob() {
+        return kind() == ProcessKind.JOB;
+    }
+
+    /** The same process with this kind. An ordinary job needs no space for it in a payload. */
+    public GpuProcess with(ProcessKind kind) {
+        boolean isObvious =
+                kind == ProcessKind.JOB && type != Type.GRAPHICS && KnownPrograms.assume(type, owner.program()) == kind;
+        return new GpuProcess(pid, type, memoryMiB, owner, isObvious ? null : kind);
+    }
+
+    public GpuProcess with(Owner other) {
+        return new GpuProcess(pid, type, memoryMiB, other, reportedKind);
+    }
 
     public enum Type {
         COMPUTE,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +90,11 @@ public record GpuReading(
         return values.get(metric);
     }
 
+    /** The listed processes that are jobs. */
+    public Stream<GpuProcess> jobs() {
+        return Stream.ofNullable(processes).flatMap(List::stream).filter(GpuProcess::isJob);
+    }
+
     /** Whether any of the {@link GpuMetric#MAIN} is known. */
     public boolean hasMainMetrics() {
         return !Collections.disjoint(values.keySet(), GpuMetric.MAIN);
@@ -124,11 +130,12 @@ public record GpuReading(
         return values.containsKey(GpuMetric.NUMA_NODE);
     }
 
-    /** Memory that nobody uses, MiB. Shared memory is also used by the CPU. */
+    /** Memory that a process can get, MiB. Shared memory is also used by the CPU. */
     public @Nullable Integer memoryFreeMiB() {
         Integer used = isMemoryShared() ? value(GpuMetric.HOST_MEMORY_USED) : memoryUsedMiB();
         Integer total = memoryTotalMiB();
-        return used == null || total == null || used > total ? null : (Integer) (total - used);
+        int reserved = isMemoryShared() ? 0 : values.getOrDefault(GpuMetric.MEMORY_RESERVED, 0);
+        return used == null || total == null || used > total ? null : (Integer) Math.max(0, total - used - reserved);
     }
 
     public @Nullable Integer temperatureCelsius() {

@@ -63,7 +63,7 @@ public record GpuSurroundings(
      * driver hides the processes outside it, so a list without a job does not mean that there is none.
      */
     public @Nullable List<GpuProcess> processes(List<GpuProcess> reported) {
-        boolean hasNoJob = reported.stream().allMatch(process -> process.type() == GpuProcess.Type.GRAPHICS);
+        boolean hasNoJob = reported.stream().noneMatch(GpuProcess::isJob);
         return hasNoJob && !allProcessesVisible ? null : reported;
     }
 }

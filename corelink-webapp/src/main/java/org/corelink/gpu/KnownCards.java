@@ -61,8 +61,13 @@ public final class KnownCards {
             return null;
         }
         String first = left.getFirst();
-        return (left.size() == 1 ? "GPU missing: " : left.size() + " GPUs missing: ")
-                + Objects.requireNonNull(byBusId.get(first)).model() + " at " + first;
+        return describeMissing(
+                left.size(), Objects.requireNonNull(byBusId.get(first)).model(), first);
+    }
+
+    /** Names the first of the missing GPUs. */
+    public static String describeMissing(int count, String model, String busId) {
+        return (count == 1 ? "GPU missing: " : count + " GPUs missing: ") + model + " at " + busId;
     }
 
     /**
@@ -106,6 +111,10 @@ public final class KnownCards {
      * @param fault in the driver's words
      */
     public static Gpu broken(int index, @Nullable String busId, String fault) {
+        return broken(index, busId, GpuCondition.ofFault(fault));
+    }
+
+    public static Gpu broken(int index, @Nullable String busId, GpuCondition condition) {
         GpuInventory inventory = new GpuInventory(
                 index,
                 GpuInventory.UNKNOWN_MODEL,
@@ -116,6 +125,6 @@ public final class KnownCards {
                 MigPartition.UNKNOWN,
                 null,
                 null);
-        return new Gpu(inventory, GpuReading.UNKNOWN, GpuCondition.ofFault(fault));
+        return new Gpu(inventory, GpuReading.UNKNOWN, condition);
     }
 }

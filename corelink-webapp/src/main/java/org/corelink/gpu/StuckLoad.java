@@ -25,9 +25,6 @@ public final class StuckLoad implements GpuSource {
 
     private static final double MAX_MEMORY_SHARE = 0.1;
 
-    /** A game or renderer that saturates the GPU draws more of the power limit than this. A desktop doesn't. */
-    private static final double MAX_POWER_SHARE = 1 / 3.0;
-
     private final GpuSource source;
     private final LongSupplier nanoTime;
 
@@ -82,7 +79,7 @@ public final class StuckLoad implements GpuSource {
                 && gpu.condition().isWorking()
                 && !gpu.inventory().mig().isEnabled()
                 && processes != null
-                && processes.stream().allMatch(process -> process.type() == GpuProcess.Type.GRAPHICS)
+                && processes.stream().noneMatch(GpuProcess::isJob)
                 && (processes.isEmpty() || !drawsWorkingPower(reading))
                 && (memoryLoad == null ? processes.isEmpty() : memoryLoad <= MAX_MEMORY_UTILIZATION_PERCENT)
                 && isMemoryNearlyEmpty(reading);
@@ -91,7 +88,7 @@ public final class StuckLoad implements GpuSource {
     private static boolean drawsWorkingPower(GpuReading reading) {
         Integer watts = reading.powerWatts();
         Integer limit = reading.powerLimitWatts();
-        return watts != null && limit != null && watts > MAX_POWER_SHARE * limit;
+        return watts != null && limit != null && watts > DesktopUse.MAX_POWER_SHARE * limit;
     }
 
     private static boolean isMemoryNearlyEmpty(GpuReading reading) {

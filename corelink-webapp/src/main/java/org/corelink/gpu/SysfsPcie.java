@@ -89,6 +89,16 @@ public final class SysfsPcie {
         }
     }
 
+    /** The name of a device's driver; empty if it has none. */
+    public static String driverOf(Path device) {
+        try {
+            return String.valueOf(
+                    Files.readSymbolicLink(device.resolve("driver")).getFileName());
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
     private PciePath readPath(String busId) {
         List<PcieLink> ends = new ArrayList<>();
         for (Path device = device(busId); isDevice(device); device = device.getParent()) {

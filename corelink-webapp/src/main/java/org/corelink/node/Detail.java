@@ -66,6 +66,16 @@ public sealed interface Detail {
         }
     }
 
+    /** The mount points of file systems that are read-only or missing. */
+    record MountPoints(List<String> mounts) implements Detail {
+        public MountPoints {
+            mounts = List.copyOf(mounts);
+        }
+    }
+
+    /** A GPU with fewer PCIe lanes or NVLinks than it should have. */
+    record NarrowLink(int count, int expected) implements Detail {}
+
     record SlowPorts(List<SlowPort> ports) implements Detail {
         public SlowPorts {
             ports = List.copyOf(ports);

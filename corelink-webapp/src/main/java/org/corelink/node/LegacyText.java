@@ -81,10 +81,20 @@ public final class LegacyText {
 
     /** The problems that have no details, by key. */
     private static final Map<String, String> FIXED = Map.of(
-            "gpu-lost", "lost",
-            "memory", "has faulty memory that cannot be replaced",
-            "driver-replaced", "GPU driver replaced, restart due",
-            "stuck-load", "is stuck at full load with no job");
+            "gpu-lost",
+            "lost",
+            "memory",
+            "has faulty memory that cannot be replaced",
+            "driver-replaced",
+            "GPU driver replaced, restart due",
+            "stuck-load",
+            "is stuck at full load with no job",
+            "fabric",
+            "is not registered with Fabric Manager",
+            "vgpu-license",
+            "has no vGPU license",
+            "confidential",
+            "waits for confidential computing");
 
     private static final Map<Action, String> ACTIONS = Map.of(
             Action.REBOOT, "needs a restart of the node",
@@ -471,6 +481,8 @@ public final class LegacyText {
                 joined(mounts.stream()
                         .map(each -> each.mount() + " does not answer (" + each.source() + ")")
                         .toList());
+            case Detail.MountPoints(List<String> mounts) -> topic + ": " + joined(mounts);
+            case Detail.NarrowLink(int count, int expected) -> topic + ": " + count + " of " + expected;
             case Detail.SlowPorts(List<Detail.SlowPort> ports) ->
                 joined(ports.stream().map(LegacyText::writePort).toList());
             case Detail.Certificate(long days) ->

@@ -72,6 +72,10 @@ public final class DetailJson {
                                         mounts,
                                         (fields, each) -> fields.text("mount", each.mount())
                                                 .text("source", each.source()));
+                    case Detail.MountPoints(List<String> mounts) ->
+                        json.text("type", "mount-points").texts("mountPoints", mounts);
+                    case Detail.NarrowLink(int count, int expected) ->
+                        json.text("type", "narrow-link").number("count", count).number("expected", expected);
                     case Detail.SlowPorts(List<Detail.SlowPort> ports) ->
                         json.text("type", "slow-ports")
                                 .objects(
@@ -213,6 +217,8 @@ public final class DetailJson {
                 new Detail.HungMounts(json.list("mounts", JsonObject.class).stream()
                         .map(each -> new HangingMount(text(each, "mount"), text(each, "source")))
                         .toList());
+            case "mount-points" -> new Detail.MountPoints(json.list("mountPoints", String.class));
+            case "narrow-link" -> new Detail.NarrowLink(number(json, "count"), number(json, "expected"));
             case "slow-ports" ->
                 new Detail.SlowPorts(json.list("ports", JsonObject.class).stream()
                         .map(port -> new Detail.SlowPort(

@@ -120,6 +120,9 @@ public final class DetailText {
                         "mounts", joined(mounts, HangingMount::mount),
                         "sources", joined(mounts, HangingMount::source),
                         "n", mounts.size());
+            case Detail.MountPoints(List<String> mounts) ->
+                Map.of("mounts", String.join(", ", mounts), "n", mounts.size());
+            case Detail.NarrowLink(int count, int expected) -> Map.of("n", count, "expected", expected);
             case Detail.SlowPorts(List<Detail.SlowPort> ports) ->
                 Map.of(
                         "ports", joined(ports, port -> port(port, "")),

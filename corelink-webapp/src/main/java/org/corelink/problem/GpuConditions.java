@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.corelink.gpu.CudaObstacle;
 import org.corelink.gpu.FreeGpu;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
@@ -129,6 +130,26 @@ public final class GpuConditions {
                 : null;
     }
 
+    static GpuCheck obstacle(CudaObstacle obstacle) {
+        return (state, gpu) ->
+                CudaObstacle.of(gpu).filter(obstacle::equals).isPresent() && !isBroken(state, gpu) ? Detail.NONE : null;
+    }
+
+    static @Nullable Detail pcieNarrow(NodeState state, Gpu gpu) {
+        int lanes = gpu.inventory().pcie().now().lanes();
+        return lanes == 0 ? null : narrow(lanes, gpu.reading().value(GpuMetric.EXPECTED_LANES));
+    }
+
+    static @Nullable Detail nvLinksDown(NodeState state, Gpu gpu) {
+        return gpu.inventory().nvLinks() == null
+                ? null
+                : narrow(gpu.inventory().activeNvLinks(), gpu.reading().value(GpuMetric.EXPECTED_NVLINKS));
+    }
+
+    private static @Nullable Detail narrow(int count, @Nullable Integer expected) {
+        return expected != null && count < expected ? new Detail.NarrowLink(count, expected) : null;
+    }
+
     static @Nullable Detail migDenied(NodeState state, Gpu gpu) {
         return gpu.condition().equals(GpuCondition.MIG_DENIED) ? Detail.NONE : null;
     }
@@ -141,23 +162,14 @@ public final class GpuConditions {
     /** A program holds memory and does not compute. A model server needs its memory until the next request. */
     static @Nullable Detail held(NodeState state, Gpu gpu) {
         GpuReading reading = gpu.reading();
-        Integer used = reading.memoryUsedMiB();
+        Long used = FreeGpu.memoryBeyondDesktop(reading);
         Integer total = reading.memoryTotalMiB();
-        Integer utilization = reading.utilizationPercent();
         boolean isHeld = used != null
                 && total != null
-                && utilization != null
-                && (long) used * PERCENT > (long) total * HELD_MEMORY_PERCENT
-                && utilization < FreeGpu.BUSY_PERCENT
-                && !isOnlyKernelMemory(reading)
+                && used * PERCENT > (long) total * HELD_MEMORY_PERCENT
+                && FreeGpu.isIdle(gpu)
                 && ServedModel.on(state, gpu.index()).noneMatch(ServedModel::isUsedToday);
         return isHeld ? Detail.NONE : null;
-    }
-
-    /** Whether Linux manages the GPU memory, and no listed process holds any of it. */
-    private static boolean isOnlyKernelMemory(GpuReading reading) {
-        return reading.isMemoryManagedByKernel()
-                && (reading.processes() == null || reading.processes().isEmpty());
     }
 
     static @Nullable Detail throttledByHeat(NodeState state, Gpu gpu) {

@@ -56,6 +56,18 @@ final class MachineConditions {
                 : new Detail.HungMounts(machine(node).hanging());
     }
 
+    static @Nullable Detail diskReadOnly(Observation node) {
+        return mountPoints(machine(node).mountFaults().readOnly());
+    }
+
+    static @Nullable Detail mountMissing(Observation node) {
+        return mountPoints(machine(node).mountFaults().missing());
+    }
+
+    private static @Nullable Detail mountPoints(List<String> mounts) {
+        return mounts.isEmpty() ? null : new Detail.MountPoints(mounts);
+    }
+
     static @Nullable Detail linkSlow(Observation node) {
         List<Detail.SlowPort> slow = machine(node).ports().stream()
                 .filter(port -> port.mbit() < port.bestMbit())

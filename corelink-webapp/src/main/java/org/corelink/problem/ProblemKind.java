@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.corelink.gpu.CudaObstacle;
 import org.corelink.node.Detail;
 import org.corelink.node.Detail.Recovery.Action;
 import org.corelink.node.machine.PreviousBoot;
@@ -123,6 +124,33 @@ public enum ProblemKind {
             "stop-peers",
             "{driver}",
             Delays.of(ZERO, ofMinutes(1), ofMinutes(1))),
+    FABRIC_DOWN(
+            "fabric",
+            "broken",
+            Level.WARN,
+            true,
+            ofGpus(GpuConditions.obstacle(CudaObstacle.FABRIC)),
+            "start-fabric",
+            "{fabric}",
+            Delays.of(ofMinutes(5), ofMinutes(5), ofMinutes(1))),
+    VGPU_UNLICENSED(
+            "vgpu-license",
+            "broken",
+            Level.WARN,
+            true,
+            ofGpus(GpuConditions.obstacle(CudaObstacle.UNLICENSED)),
+            "license-vgpu",
+            "{license}",
+            Delays.of(ofMinutes(5), ofMinutes(5), ofMinutes(1))),
+    NOT_ATTESTED(
+            "confidential",
+            "broken",
+            Level.WARN,
+            true,
+            ofGpus(GpuConditions.obstacle(CudaObstacle.CONFIDENTIAL)),
+            "attest",
+            "{ready}",
+            Delays.of(ofMinutes(5), ofMinutes(5), ofMinutes(1))),
     LOAD_STUCK(
             "stuck-load",
             "broken",
@@ -198,6 +226,42 @@ public enum ProblemKind {
             "findmnt -t"
                 + " nfs,nfs4,cifs,smb3,ceph,lustre,gpfs,beegfs,afs,fuse.sshfs,fuse.glusterfs,fuse.ceph-fuse,fuse.juicefs",
             Delays.of(ofMinutes(1), ofMinutes(5), ofMinutes(1))),
+    DISK_READ_ONLY(
+            "read-only",
+            "other",
+            Level.WARN,
+            false,
+            ofNode(MachineConditions::diskReadOnly),
+            "check-disk",
+            "sudo dmesg | grep -i -e 'i/o error' -e remount",
+            Delays.of(ZERO, ofMinutes(1), ofMinutes(1))),
+    MOUNT_MISSING(
+            "unmounted",
+            "other",
+            Level.WARN,
+            false,
+            ofNode(MachineConditions::mountMissing),
+            "mount",
+            "sudo mount -av",
+            Delays.of(ofMinutes(5), ofMinutes(5), ofMinutes(1))),
+    NVLINK_DOWN(
+            "nvlink-down",
+            "other",
+            Level.WARN,
+            false,
+            ofGpus(GpuConditions::nvLinksDown),
+            "check-nvlink",
+            "{nvlinks}",
+            Delays.of(ofMinutes(1), ofMinutes(10), ofMinutes(10))),
+    PCIE_NARROW(
+            "pcie-lanes",
+            "other",
+            Level.WARN,
+            false,
+            ofGpus(GpuConditions::pcieNarrow),
+            "reseat",
+            "{lanes}",
+            Delays.of(ofMinutes(1), ofMinutes(10), ofMinutes(10))),
     LINK_SLOW(
             "link",
             "other",
@@ -341,6 +405,33 @@ public enum ProblemKind {
             ofGpus(GpuConditions::memoryPending),
             "reset-later",
             NextStep.RESET,
+            Delays.NONE),
+    MIG_EMPTY(
+            "mig-empty",
+            "other",
+            Level.NOTE,
+            false,
+            ofGpus(GpuConditions.obstacle(CudaObstacle.NO_MIG_INSTANCE)),
+            "create-mig",
+            "{mig-profiles}",
+            Delays.NONE),
+    COMPUTE_PROHIBITED(
+            "prohibited",
+            "other",
+            Level.NOTE,
+            false,
+            ofGpus(GpuConditions.obstacle(CudaObstacle.PROHIBITED)),
+            "allow-compute",
+            "{allow-compute}",
+            Delays.NONE),
+    VGPU_HOST(
+            "vgpu-host",
+            "other",
+            Level.NOTE,
+            false,
+            ofGpus(GpuConditions.obstacle(CudaObstacle.VGPU_HOST)),
+            "use-vm",
+            "",
             Delays.NONE),
     CARD_DIFFERS(
             "different",

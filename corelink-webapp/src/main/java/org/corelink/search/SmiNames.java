@@ -29,6 +29,7 @@ final class SmiNames {
         clock clocks.sm clocks.current.sm clocks.gr clocks.current.graphics dcgm_fi_dev_sm_clock
         memutil utilization.memory dcgm_fi_dev_mem_copy_util
         xid dcgm_fi_dev_xid_errors
+        memdriver memory.reserved dcgm_fi_dev_fb_reserved
         enc utilization.encoder
         dec utilization.decoder
         ecc ecc.errors.uncorrected.volatile.total

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.corelink.auth.LoginLinkMode;
+import org.corelink.gpu.ProcessKindRule;
 import org.corelink.history.readings.EnergyPrice;
 import org.corelink.history.readings.HistorySize;
 import org.corelink.node.clock.NtpServer;
@@ -92,6 +93,23 @@ public record ConsoleSettings(
                 description = "Price per kWh, such as 0.30EUR, used to show GPU energy costs (default: none).")
         Optional<EnergyPrice> energyPrice,
 
+        @ConsoleOption(
+                name = "--process-kind",
+                value = "PROGRAM=KIND",
+                description =
+                        "Count a program's GPU processes as a job, desktop or service, such as blender=desktop. Can be"
+                                + " repeated.",
+                variable = "CORELINK_PROCESS_KINDS")
+        List<ProcessKindRule> processKinds,
+
+        @ConsoleOption(
+                name = "--gpu-activity",
+                value = "CHOICE",
+                standard = "no",
+                description = "Measure SM, tensor and DRAM activity on Hopper and later GPUs: yes or no (default:"
+                        + " ${DEFAULT-VALUE}).")
+        boolean gpuActivity,
+
         BrowserAccess access) {
     /** The length of a session. */
     private static final long LONGEST_IDLE_MINUTES = 480;
@@ -113,6 +131,7 @@ public record ConsoleSettings(
                         .orElse(true),
                 "The idle limit must be 0 to " + LONGEST_IDLE_MINUTES + " minutes.");
         labels = List.copyOf(labels);
+        processKinds = List.copyOf(processKinds);
     }
 
     /**

@@ -109,7 +109,8 @@ final class OwnNode {
     void start(GossipNode node, UnaryOperator<HostReading> features, BooleanSupplier isWatched) {
         TrafficMeter traffic = new TrafficMeter(node::counters, System::nanoTime);
         NodeSources sources = new NodeSources(
-                GpuVendor.ofThisHost(),
+                GpuVendor.ofThisHost(
+                        config.settings().processKinds(), config.settings().gpuActivity()),
                 KernelLinkSource.ofThisHost(gossip::reportedInterfaces),
                 HostClock.of(config.settings().ntpServer()),
                 ProcSystem.ofThisHost(),

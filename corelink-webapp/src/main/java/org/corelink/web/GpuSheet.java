@@ -126,8 +126,14 @@ public record GpuSheet(
                                         .map(each -> " (" + each.purpose() + ")")
                                         .orElse("");
                     case FAULT -> gpu.reading().hasMainMetrics() ? reason.describe() : "";
-                    case UNLISTED_LOAD, UNLISTED_MEMORY, NO_DATA, MAINTENANCE, RECENT_USE, UNSPECIFIED ->
-                        reason.describe();
+                    case UNUSABLE,
+                            DESKTOP,
+                            UNLISTED_LOAD,
+                            UNLISTED_MEMORY,
+                            NO_DATA,
+                            MAINTENANCE,
+                            RECENT_USE,
+                            UNSPECIFIED -> reason.describe(gpu);
                 })
                 .orElse("");
     }

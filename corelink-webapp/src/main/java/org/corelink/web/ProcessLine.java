@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * One process of a GPU in text.
  *
  * @param pid its number
- * @param type what it uses the GPU for
+ * @param type what it uses the GPU for, or "desktop" or "service"
+ * @param isJob whether it has a job page
  * @param memory of the GPU that it uses
  * @param user who runs it
  * @param seconds for how long it has been running; null if that is unknown
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public record ProcessLine(
         String pid,
         String type,
+        boolean isJob,
         String memory,
         String user,
         @Nullable Long seconds,
@@ -46,7 +48,8 @@ public record ProcessLine(
         Integer memory = process.memoryMiB();
         return new ProcessLine(
                 Long.toString(process.pid()),
-                inWords(process.type()),
+                process.isJob() ? inWords(process.type()) : EnumWords.of(process.kind()),
+                process.isJob(),
                 memory == null ? Cell.UNKNOWN.text() : Quantity.gib(memory) + " GB",
                 or(process.owner().user()),
                 state.runningSeconds(process),

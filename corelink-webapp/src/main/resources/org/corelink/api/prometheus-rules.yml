@@ -17,7 +17,7 @@ groups:
       - record: DCGM_FI_DEV_FB_USED
         expr: max by (site, node, gpu) (corelink_gpu_memory_used_bytes) / 1048576 * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
       - record: DCGM_FI_DEV_FB_FREE
-        expr: (max by (site, node, gpu) (corelink_gpu_memory_total_bytes) - max by (site, node, gpu) (corelink_gpu_memory_used_bytes)) / 1048576 * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
+        expr: (max by (site, node, gpu) (corelink_gpu_memory_total_bytes) - max by (site, node, gpu) (corelink_gpu_memory_used_bytes) - (max by (site, node, gpu) (corelink_gpu_memory_reserved_bytes) or 0 * max by (site, node, gpu) (corelink_gpu_memory_used_bytes))) / 1048576 * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
       - record: DCGM_FI_DEV_GPU_TEMP
         expr: max by (site, node, gpu) (corelink_gpu_temperature_celsius) * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
       - record: DCGM_FI_DEV_POWER_USAGE
@@ -28,6 +28,12 @@ groups:
         expr: max by (site, node, gpu) (corelink_gpu_memory_clock_hertz) / 1000000 * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
       - record: DCGM_FI_DEV_XID_ERRORS
         expr: max by (site, node, gpu) (corelink_gpu_last_xid) * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
+      - record: DCGM_FI_PROF_SM_ACTIVE
+        expr: max by (site, node, gpu) (corelink_gpu_sm_active_ratio) * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
+      - record: DCGM_FI_PROF_PIPE_TENSOR_ACTIVE
+        expr: max by (site, node, gpu) (corelink_gpu_tensor_active_ratio) * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
+      - record: DCGM_FI_PROF_DRAM_ACTIVE
+        expr: max by (site, node, gpu) (corelink_gpu_dram_active_ratio) * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
       - record: nvidia_smi_utilization_gpu_ratio
         expr: max by (site, node, gpu) (corelink_gpu_utilization_ratio) * on (site, node, gpu) group_left (job, instance, index, name, uuid, UUID, Hostname, modelName, device) corelink:gpu_names
       - record: nvidia_smi_utilization_memory_ratio

@@ -84,13 +84,13 @@ class GpuCellsTest {
     /** The driver lists Wayland's compositor as computing and drawing. */
     @Test
     void desktopIsNoUserOfTheGpu() {
-        assertThat(usersOfProcessWith(400)).isEmpty();
-        assertThat(usersOfProcessWith(8_000)).as("a simulator").containsExactly("anna");
+        assertThat(usersOf("gnome-shell")).isEmpty();
+        assertThat(usersOf("sim.py")).as("a simulator").containsExactly("anna");
     }
 
-    private static List<String> usersOfProcessWith(int mib) {
+    private static List<String> usersOf(String program) {
         GpuProcess process = new GpuProcess(
-                7, GpuProcess.Type.COMPUTE_AND_GRAPHICS, mib, GpuProcess.Owner.ofProgram("anna", "gnome-shell", 5L));
+                7, GpuProcess.Type.COMPUTE_AND_GRAPHICS, 400, GpuProcess.Owner.ofProgram("anna", program, 5L));
         GpuReading reading = new GpuReading(Map.of(GpuMetric.MEMORY_TOTAL, 24_564), null, List.of(process));
         return Row.of(Views.with(Views.node("a"), List.of(reading(reading)), null))
                 .findFirst()

@@ -196,6 +196,7 @@ public final class FakeNode {
                 .forEach((column, key) -> cells.put(column, text(i, key)));
         cells.put("memory.total", mib(i, togetherWith(i, "memory.total", "memory.used")));
         cells.put("memory.used", mib(i, togetherWith(i, "memory.used", "memory.total")));
+        cells.put("memory.reserved", reservedMib(i));
         cells.put("utilization.gpu", text(i, togetherWith(i, "util.gpu", "util.memory")));
         cells.put("utilization.memory", text(i, togetherWith(i, "util.memory", "util.gpu")));
         cells.put("power.draw", watts(i, "power"));
@@ -232,6 +233,14 @@ public final class FakeNode {
     private String mib(int i, String key) {
         String refusal = refusal(i, key);
         return refusal != null ? refusal : Long.toString(Long.parseLong(value(i, key)) >> 20);
+    }
+
+    /** One call returns all memory values. */
+    private String reservedMib(int i) {
+        String total = togetherWith(i, "memory.total", "memory.used");
+        return refusal(i, total) != null
+                ? mib(i, total)
+                : refusal(i, "memory.reserved") != null ? "0" : mib(i, "memory.reserved");
     }
 
     private String watts(int i, String key) {

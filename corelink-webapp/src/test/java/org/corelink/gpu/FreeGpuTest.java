@@ -36,13 +36,15 @@ class FreeGpuTest {
     /** Drivers list the compositor of Wayland as computing and drawing, and simulators too. */
     @Test
     void desktopIsNoComputation() {
-        assertThat(isFree(gpu(4, 900, both(600)))).isTrue();
-        assertThat(isFree(gpu(4, 5_000, both(4_000)))).isFalse();
-        assertThat(isFree(gpu(4, 5_000, both(null)))).isFalse();
+        assertThat(isFree(gpu(4, 900, both(600, "gnome-shell")))).isTrue();
+        assertThat(isFree(gpu(4, 900, both(600, "sim.py")))).isFalse();
+        assertThat(isFree(gpu(4, 900, both(600, null)))).isFalse();
+        assertThat(isFree(gpu(4, 5_000, both(null, "gnome-shell")))).isFalse();
     }
 
-    private static List<GpuProcess> both(@Nullable Integer memoryMiB) {
-        return List.of(new GpuProcess(3, GpuProcess.Type.COMPUTE_AND_GRAPHICS, memoryMiB, Owner.UNKNOWN));
+    private static List<GpuProcess> both(@Nullable Integer memoryMiB, @Nullable String program) {
+        return List.of(new GpuProcess(
+                3, GpuProcess.Type.COMPUTE_AND_GRAPHICS, memoryMiB, Owner.ofProgram(null, program, null)));
     }
 
     /** With MIG, and in some virtual machines. */
@@ -82,7 +84,8 @@ class FreeGpuTest {
                 .as("WSL lists only Xwayland")
                 .containsExactly(Reason.UNLISTED_MEMORY);
         assertThat(reasons(idle(5_000, 24_000, drawing(90)))).containsExactly(Reason.UNLISTED_MEMORY);
-        assertThat(reasons(idle(5_000, 24_000, both(600).getFirst()))).containsExactly(Reason.UNLISTED_MEMORY);
+        assertThat(reasons(idle(5_000, 24_000, both(600, "gnome-shell").getFirst())))
+                .containsExactly(Reason.UNLISTED_MEMORY);
         assertThat(reasons(idle(2_300, 24_000, drawing(1_200), drawing(700)))).isEmpty();
     }
 
@@ -97,9 +100,9 @@ class FreeGpuTest {
 
     @Test
     void remoteDesktopIsNoJobButARendererIs() {
-        assertThat(reasons(idle(450, 4_096, both(410).getFirst()))).isEmpty();
-        assertThat(reasons(idle(950, 2_048, both(900).getFirst()))).containsExactly(Reason.PROCESS);
-        assertThat(reasons(idle(20_100, 24_000, drawing(20_000)))).containsExactly(Reason.PROCESS);
+        assertThat(reasons(idle(450, 4_096, both(410, "sunshine").getFirst()))).isEmpty();
+        assertThat(reasons(idle(950, 2_048, both(900, "blender").getFirst()))).containsExactly(Reason.PROCESS);
+        assertThat(reasons(idle(20_100, 24_000, drawing(20_000)))).containsExactly(Reason.DESKTOP);
     }
 
     @Test
@@ -125,7 +128,7 @@ class FreeGpuTest {
 
     @Test
     void stuckLoadIsAFaultAndNoUse() {
-        assertThat(reasons(gpu(100, 400, DESKTOP))).containsExactly(Reason.UNLISTED_LOAD);
+        assertThat(reasons(gpu(100, 400, DESKTOP))).containsExactly(Reason.DESKTOP);
         assertThat(reasons(gpu(100, 400, DESKTOP).with(GpuMetric.STUCK_SECONDS, 120)))
                 .containsExactly(Reason.FAULT);
     }

@@ -41,7 +41,8 @@ final class GpuSampleCost {
 
     private static void measureThisNode() {
         GpuSurroundings surroundings = GpuSurroundings.ofThisHost("nvidia");
-        if (NvmlGpuSource.ofThisHost(surroundings).open().get() instanceof Opening.Ready(GpuSource nvml, String _)) {
+        if (NvmlGpuSource.ofThisHost(surroundings, false).open().get()
+                instanceof Opening.Ready(GpuSource nvml, String _)) {
             measure("NVML", nvml.sample().gpus().size(), nvml, 200);
         }
         NvidiaSmiProcess program = new NvidiaSmiProcess(Path.of("nvidia-smi"), Duration.ofSeconds(30));

@@ -51,7 +51,7 @@ final class RealGpus {
     /** Compares. */
     public static void main(String[] args) {
         GpuSurroundings surroundings = GpuSurroundings.ofThisHost("nvidia");
-        Candidate candidate = NvmlGpuSource.ofThisHost(surroundings);
+        Candidate candidate = NvmlGpuSource.ofThisHost(surroundings, false);
         if (!(candidate.open().get() instanceof Opening.Ready(GpuSource nvml, String how))) {
             System.err.println("NVML cannot be loaded. This needs a node with an NVIDIA driver.");
             System.exit(1);

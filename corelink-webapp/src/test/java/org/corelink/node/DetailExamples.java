@@ -59,6 +59,8 @@ public final class DetailExamples {
                             new Detail.DiskSpace("/data", 2),
                             new Detail.DiskSpace("", 0),
                             new Detail.Inodes("/data", 1),
+                            new Detail.MountPoints(List.of("/data", "/scratch")),
+                            new Detail.NarrowLink(4, 16),
                             new Detail.HungMounts(List.of(new HangingMount("/home", "nas:/home"))),
                             new Detail.SlowPorts(List.of(
                                     new Detail.SlowPort("eth0", 2_500, 25_000), new Detail.SlowPort("mlx5_0/1", 0, 0))),

@@ -39,6 +39,7 @@ class NextStepTest {
             "grep",
             "dmesg",
             "findmnt",
+            "mount",
             "hostnamectl",
             "journalctl",
             "systemctl",
@@ -120,6 +121,8 @@ class NextStepTest {
         Set<String> known = new HashSet<>(EVERYWHERE);
         known.addAll(List.of(files.split(" ", -1)));
         known.addAll(List.of("corelink", OF_DRIVER.get(vendor)));
+        // It comes with the driver on the hosts that can have its alert.
+        known.add("nvidia-fabricmanager");
         found(INSTALLED, command).map(PACKAGES::get).forEach(known::add);
         if (command.contains("mkdir -p /var/log/journal")) {
             known.add("journal");

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -34,6 +35,8 @@ class ProblemTextTest {
             Map.entry(Detail.DiskSpace.class, "disk"),
             Map.entry(Detail.Inodes.class, "disk"),
             Map.entry(Detail.HungMounts.class, "mount"),
+            Map.entry(Detail.MountPoints.class, "read-only"),
+            Map.entry(Detail.NarrowLink.class, "pcie-lanes"),
             Map.entry(Detail.SlowPorts.class, "link"),
             Map.entry(Detail.Updates.class, "restart-due"),
             Map.entry(Detail.CpuOffload.class, "model-on-cpu"),
@@ -57,7 +60,9 @@ class ProblemTextTest {
                 .filter(detail -> KEYS.containsKey(detail.getClass()))
                 .map(detail -> problem(
                         ProblemKind.of(KEYS.get(detail.getClass()), detail).orElseThrow(), detail))
-                .toList();
+                .collect(Collectors.toCollection(ArrayList::new));
+        detailed.add(problem(ProblemKind.MOUNT_MISSING, new Detail.MountPoints(List.of("/data"))));
+        detailed.add(problem(ProblemKind.NVLINK_DOWN, new Detail.NarrowLink(17, 18)));
         return Stream.of(ProblemKind.values())
                 .flatMap(kind -> detailed.stream().anyMatch(each -> each.kind() == kind)
                         ? detailed.stream().filter(each -> each.kind() == kind)

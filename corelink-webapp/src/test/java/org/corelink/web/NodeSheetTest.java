@@ -215,6 +215,7 @@ class NodeSheetTest {
                 .containsExactly(new ProcessLine(
                         "4711",
                         "compute and graphics",
+                        true,
                         "2.0 GB",
                         "anna",
                         3_784L,
@@ -230,8 +231,8 @@ class NodeSheetTest {
         assertThat(full.gpus().getFirst().users()).isEqualTo("anna: train.py");
         List<ProcessLine> lines = Stream.of("anna|train.py", "anna|vllm", "anna|vllm", "ben|java", "n/a|n/a")
                 .map(line -> line.split("\\|", -1))
-                .map(parts ->
-                        new ProcessLine("1", "compute", "n/a", parts[0], null, parts[1], "n/a", "n/a", null, null))
+                .map(parts -> new ProcessLine(
+                        "1", "compute", true, "n/a", parts[0], null, parts[1], "n/a", "n/a", null, null))
                 .toList();
         assertThat(ProcessLine.users(lines)).isEqualTo("anna: train.py, vllm; ben: java; n/a");
         assertThat(ProcessLine.users(List.of())).isEqualTo("no processes");

@@ -98,7 +98,7 @@ final class OptionValues {
                 text -> matching(text, name -> name.matches("[A-Za-z0-9_-]{1,64}"), "the name of a file in /etc/pam.d");
             case "--idle-limit" -> OptionValues::idleLimit;
             case "--hsts" -> OptionValues::days;
-            case "--people" -> OptionValues::truth;
+            case "--people", "--gpu-activity" -> OptionValues::truth;
             default -> text -> parsed(unquoted(TypedText.field(text)), option::parse);
         };
     }

@@ -50,7 +50,7 @@ public record RestartCheck(JsonObject node, List<JsonObject> rows) {
 
     /** A reboot is the usual cure for a fault, so a fault does not prevent it, and neither do the metrics that it has taken away. */
     private static Availability blockers(JsonObject gpu) {
-        Availability found = availability(gpu).without(Reason.MAINTENANCE);
+        Availability found = availability(gpu).without(Reason.MAINTENANCE, Reason.UNUSABLE);
         return found.has(Reason.FAULT) ? found.without(Reason.FAULT, Reason.NO_DATA) : found;
     }
 
@@ -68,7 +68,9 @@ public record RestartCheck(JsonObject node, List<JsonObject> rows) {
     private static String describe(JsonObject gpu, Reason reason) {
         String name = "GPU " + gpu.requiredNumber("index");
         String users = gpu.list("processes", JsonObject.class).stream()
-                .filter(process -> !process.text("type").equals(Optional.of("graphics")))
+                .filter(process -> process.text("kind")
+                        .map("job"::equals)
+                        .orElseGet(() -> !process.text("type").equals(Optional.of("graphics"))))
                 .flatMap(process -> process.text("user").stream())
                 .distinct()
                 .sorted()

@@ -117,7 +117,7 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
                 .filter(row -> row.gpu() != null
                         && Objects.equals(row.gpu().index(), alert.subject().gpu()))
                 .flatMap(row -> Objects.requireNonNullElse(row.reading().processes(), List.<GpuProcess>of()).stream())
-                .filter(process -> process.owner().user() != null && process.type() != GpuProcess.Type.GRAPHICS)
+                .filter(process -> process.owner().user() != null && process.isJob())
                 .forEach(process -> users.computeIfAbsent(process.owner().user(), _ -> new ArrayList<>())
                         .add(process));
         return users.entrySet().stream()

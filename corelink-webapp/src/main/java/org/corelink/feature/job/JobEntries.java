@@ -17,7 +17,6 @@ import org.corelink.feature.job.JobEntry.QueueSlot;
 import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.reservation.NodeBookings;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.GpuProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.web.NodePage;
 import org.jspecify.annotations.Nullable;
@@ -118,9 +117,7 @@ final class JobEntries {
         return reservation.job()
                 && node.state().gpus().stream()
                         .filter(gpu -> reservation.gpus().contains(gpu.index()))
-                        .flatMap(gpu -> Stream.ofNullable(gpu.reading().processes()))
-                        .flatMap(List::stream)
-                        .anyMatch(process -> process.type() != GpuProcess.Type.GRAPHICS);
+                        .anyMatch(gpu -> gpu.reading().jobs().findAny().isPresent());
     }
 
     private static JobEntry reserved(NodeView node, Reservation reservation, @Nullable Instant start) {

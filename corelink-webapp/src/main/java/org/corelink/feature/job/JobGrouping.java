@@ -104,12 +104,7 @@ final class JobGrouping {
     private static Stream<Worker> workers(NodeView node, Instant now) {
         List<JobLauncher> launchers = JobLauncher.of(node, now);
         return node.state().gpus().stream()
-                .flatMap(gpu -> computing(gpu).flatMap(process -> worker(node, gpu, process, launchers, now)));
-    }
-
-    private static Stream<GpuProcess> computing(Gpu gpu) {
-        return Objects.requireNonNullElse(gpu.reading().processes(), List.<GpuProcess>of()).stream()
-                .filter(process -> process.type() != GpuProcess.Type.GRAPHICS);
+                .flatMap(gpu -> gpu.reading().jobs().flatMap(process -> worker(node, gpu, process, launchers, now)));
     }
 
     private static Stream<Worker> worker(
@@ -149,7 +144,7 @@ final class JobGrouping {
                 gpu.reading().values().get(GpuMetric.MEMORY_UTILIZATION),
                 process.memoryMiB(),
                 Map.of(process.pid(), Objects.requireNonNull(process.owner().startMinutes())),
-                computing(gpu).anyMatch(other -> !isRelated(process.owner(), other.owner())),
+                gpu.reading().jobs().anyMatch(other -> !isRelated(process.owner(), other.owner())),
                 process.owner().isGuess());
     }
 

@@ -92,7 +92,7 @@ public final class LocalJobs implements AutoCloseable {
             for (GpuProcess process : Objects.requireNonNullElse(gpu.reading().processes(), List.<GpuProcess>of())) {
                 RunningProcess running = process.owner().running();
                 Launcher launcher = process.owner().launcher();
-                if (running != null && launcher != null && process.type() != GpuProcess.Type.GRAPHICS) {
+                if (running != null && launcher != null && process.isJob()) {
                     Worker worker = new Worker(running, process.owner(), launcher, List.of(gpu.index()), isIdle);
                     workers.merge(running, worker, LocalJobs::merged);
                 }

@@ -3,7 +3,6 @@ package org.corelink.feature.job;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
@@ -54,9 +53,7 @@ public record UnlistedNode(NodeId node, String host, Reason reason) {
     /** Other nodes send the names of a new process a moment after its ID, so a few missing ones don't count there. */
     private static boolean lacksNames(NodeView node) {
         List<Boolean> isNamed = node.state().gpus().stream()
-                .flatMap(gpu -> Stream.ofNullable(gpu.reading().processes()))
-                .flatMap(List::stream)
-                .filter(process -> process.type() != GpuProcess.Type.GRAPHICS)
+                .flatMap(gpu -> gpu.reading().jobs())
                 .map(GpuProcess::owner)
                 .filter(owner -> !Objects.equals(owner.program(), GpuProcess.Owner.ENDED.program()))
                 .map(owner -> owner.user() != null && owner.program() != null && owner.startMinutes() != null)

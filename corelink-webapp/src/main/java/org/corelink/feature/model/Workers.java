@@ -39,9 +39,7 @@ record Workers(List<Worker> all) {
     }
 
     static Stream<GpuProcess> computing(Gpu gpu) {
-        return Stream.ofNullable(gpu.reading().processes())
-                .flatMap(List::stream)
-                .filter(process -> process.type() != GpuProcess.Type.GRAPHICS);
+        return gpu.reading().jobs();
     }
 
     Workers where(Predicate<Worker> condition) {

@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
-import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.PrintableText;
@@ -52,7 +51,11 @@ record GpuHolders(NodeView node, TerminalTime time, boolean showsNames, IntFunct
         if (row.users().isEmpty()) {
             return held != null
                     ? reserved
-                    : node.availability(gpu).reason().map(Reason::describe).orElseThrow() + since(row);
+                    : node.availability(gpu)
+                                    .reason()
+                                    .map(reason -> reason.describe(gpu))
+                                    .orElseThrow()
+                            + since(row);
         }
         return "in use" + by(users(row)) + since(row) + (row.isIdle() ? " but idle" : "")
                 + (held == null ? "" : ", " + reserved);
@@ -64,7 +67,8 @@ record GpuHolders(NodeView node, TerminalTime time, boolean showsNames, IntFunct
     }
 
     private static String programs(Row row, String user) {
-        List<String> names = Optional.ofNullable(row.reading().processes()).orElse(List.of()).stream()
+        List<String> names = row.reading()
+                .jobs()
                 .filter(process -> user.equals(process.owner().user()))
                 .flatMap(process -> Optional.ofNullable(process.owner().program()).stream())
                 .distinct()

@@ -315,7 +315,7 @@ public final class ReservationBook {
     private static boolean isUsedBy(String user, @Nullable List<GpuProcess> processes) {
         return processes == null
                 || processes.stream()
-                        .filter(process -> process.type() != GpuProcess.Type.GRAPHICS)
+                        .filter(GpuProcess::isJob)
                         .map(GpuProcess::owner)
                         .anyMatch(owner -> user.equals(owner.user())
                                 || owner.isGuess()

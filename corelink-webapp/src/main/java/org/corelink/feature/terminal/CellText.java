@@ -130,7 +130,7 @@ public final class CellText {
             return NodeRows.distinct(Stream.of(users, holders));
         }
         if (users.isEmpty() && hasStatus(row)) {
-            return mayBeInUse(row) ? UNKNOWN : NONE;
+            return mayBeInUse(row) && row.text(ListedRow.REASON) == null ? UNKNOWN : NONE;
         }
         return value(Column.USER, row);
     }
@@ -145,7 +145,7 @@ public final class CellText {
         if (job != null && !job.isEmpty()) {
             return job;
         }
-        return mayBeInUse(row) ? UNKNOWN : NONE;
+        return Objects.requireNonNullElse(row.text(ListedRow.REASON), mayBeInUse(row) ? UNKNOWN : NONE);
     }
 
     private static String share(Column column, ListedRow row, Column whole) {

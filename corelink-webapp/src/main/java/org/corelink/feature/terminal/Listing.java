@@ -75,6 +75,9 @@ public record Listing(Totals totals, List<ListedRow> rows, long total) {
         /** The names of the GPU's programs, without their users. */
         static final String JOB = "job";
 
+        /** Why a GPU without a job isn't free. */
+        static final String REASON = "reason";
+
         /** Who has reserved the GPU and until when, for people. */
         static final String RESERVATION = "reservation";
 

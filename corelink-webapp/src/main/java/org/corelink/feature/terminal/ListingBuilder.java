@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -25,6 +26,7 @@ import org.corelink.feature.terminal.Listing.RowAlert;
 import org.corelink.feature.terminal.Listing.Totals;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
+import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.search.RowSelection;
@@ -41,6 +43,9 @@ record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, I
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm", Locale.US);
     private static final DateTimeFormatter THIS_WEEK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.US);
     private static final DateTimeFormatter LATER = DateTimeFormatter.ofPattern("MMM d HH:mm", Locale.US);
+
+    /** Reasons that neither a user nor a job explains. */
+    private static final Set<Reason> WITHOUT_JOB = Set.of(Reason.RECENT_USE, Reason.DESKTOP, Reason.UNUSABLE);
 
     /** @param user whose GPUs the search {@code mine} finds */
     Listing build(RowSelection selection, String user) {
@@ -97,6 +102,11 @@ record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, I
             if (row.reading().processes() != null) {
                 values.put(ListedRow.JOB, Column.RUN.cell(row).text());
             }
+            availability
+                    .reason()
+                    .filter(WITHOUT_JOB::contains)
+                    .ifPresent(
+                            reason -> values.put(ListedRow.REASON, reason.describe(Objects.requireNonNull(row.gpu()))));
             String reservation = row.reservations().stream()
                     .filter(each -> !each.isUnidentified())
                     .map(each -> describe(each, row.users()))

@@ -65,7 +65,7 @@ record GpuShares(List<Gpu> gpus, Set<Integer> busy, Map<Integer, Double> watts) 
         for (GpuProcess process : Objects.requireNonNullElse(gpu.reading().processes(), List.<GpuProcess>of())) {
             String user = process.owner().user();
             if (user != null
-                    && process.type() != GpuProcess.Type.GRAPHICS
+                    && process.isJob()
                     && (secondsAgo < RECENT || hasRun(process, now.uptimeSeconds() - secondsAgo))) {
                 users.add(Pods.account(user));
             }

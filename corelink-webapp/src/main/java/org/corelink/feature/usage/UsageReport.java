@@ -150,7 +150,9 @@ public record UsageReport(
     private static UsageLine ofRow(String group, Row row) {
         boolean isIdle = row.isIdle();
         Integer percent = row.reading().utilizationPercent();
-        boolean isUsed = isIdle || !row.users().isEmpty() || (percent != null && percent >= FreeGpu.BUSY_PERCENT);
+        boolean isUsed = isIdle
+                || !row.users().isEmpty()
+                || (percent != null && percent >= FreeGpu.BUSY_PERCENT && !row.isFree());
         return new UsageLine(group, isUsed ? 1 : 0, isIdle ? 1 : 0, 0, 0, 0, Cost.NONE, false);
     }
 }

@@ -26,6 +26,8 @@ public final class AmdCommands {
             CARDS + "hwmon/hwmon*/power1_*",
             "{sensors}",
             CARDS + "hwmon/hwmon*/*_{input,average}",
+            "{lanes}",
+            CARDS + "current_link_width",
             "{programs}",
             PROGRAMS,
             "{openers}",

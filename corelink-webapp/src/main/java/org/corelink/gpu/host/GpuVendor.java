@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -18,19 +17,26 @@ import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuSource;
 import org.corelink.gpu.GpuSurroundings;
+import org.corelink.gpu.LinkComparison;
+import org.corelink.gpu.ProcessClassifier;
+import org.corelink.gpu.ProcessKindRule;
 import org.corelink.gpu.StuckLoad;
 import org.corelink.gpu.SysfsPcie;
 import org.corelink.gpu.amd.AmdCommands;
 import org.corelink.gpu.amd.AmdGpuSource;
 import org.corelink.gpu.amd.KfdTopology;
 import org.corelink.gpu.nvml.DriverUpdate;
+import org.corelink.gpu.nvml.FabricDaemonCheck;
 import org.corelink.gpu.nvml.JetsonReadings;
 import org.corelink.gpu.nvml.NvidiaCommands;
 import org.corelink.gpu.nvml.NvmlGpuSource;
 import org.corelink.gpu.nvml.SleepingGpus;
+import org.corelink.gpu.nvml.UninitializedGpus;
 import org.corelink.gpu.nvml.UnlistedProcesses;
 import org.corelink.gpu.smi.NvidiaSmiGpuSource;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.linux.ProcFiles;
+import org.corelink.linux.ProcessTable;
 import org.corelink.shared.Impure;
 
 /** The vendors whose GPUs CoreLink reads. A host numbers its GPUs in this order. */
@@ -59,7 +65,7 @@ public enum GpuVendor {
             "amdgpu.*(ring \\S+ timeout|page fault|gpu hang|lost from bus|fatal error|uncorrectable|gpu reset\\S*"
                     + " failed)",
             AmdCommands.BY_NAME,
-            AmdGpuSource::ofThisHost);
+            _ -> AmdGpuSource.ofThisHost());
 
     /** Finds the errors of all vendors in the log of the kernel. */
     public static final String ERRORS =
@@ -83,7 +89,7 @@ public enum GpuVendor {
     private final Map<String, String> commands;
 
     @SuppressWarnings("ImmutableEnumChecker") // It refers to a method.
-    private final Supplier<GpuSource> source;
+    private final Sources source;
 
     /**
      * A vendor.
@@ -105,7 +111,7 @@ public enum GpuVendor {
             Names names,
             String errors,
             Map<String, String> commands,
-            Supplier<GpuSource> source) {
+            Sources source) {
         this.number = number;
         this.driver = driver;
         this.prefix = prefix;
@@ -116,20 +122,32 @@ public enum GpuVendor {
         this.source = source;
     }
 
-    private static GpuSource nvidia() {
-        GpuSurroundings surroundings = GpuSurroundings.ofThisHost(NVIDIA.driver);
-        GpuSource driver = new ChosenGpuSource(
-                List.of(NvmlGpuSource.ofThisHost(surroundings), NvidiaSmiGpuSource.ofThisHost(surroundings)));
-        GpuSource complete =
-                new JetsonReadings(new SleepingGpus(driver, Path.of("/"), System::nanoTime), Path.of("/sys"));
-        return new DriverUpdate(new UnlistedProcesses(complete, Path.of("/"), surroundings.owners()));
+    private interface Sources {
+        GpuSource open(boolean withActivity);
     }
 
-    /** The GPUs of this host. */
-    public static GpuSource ofThisHost() {
-        return StuckLoad.ofThisHost(new HostGpus(Arrays.stream(values())
-                .map(vendor -> vendor.gpus(vendor.source.get(), SysfsPcie.PCI_DEVICES))
-                .toList()));
+    private static GpuSource nvidia(boolean withActivity) {
+        GpuSurroundings surroundings = GpuSurroundings.ofThisHost(NVIDIA.driver);
+        GpuSource driver = new ChosenGpuSource(List.of(
+                NvmlGpuSource.ofThisHost(surroundings, withActivity), NvidiaSmiGpuSource.ofThisHost(surroundings)));
+        GpuSource complete =
+                new JetsonReadings(new SleepingGpus(driver, Path.of("/"), System::nanoTime), Path.of("/sys"));
+        GpuSource checked = new FabricDaemonCheck(
+                new UninitializedGpus(complete, Path.of("/"), () -> NVIDIA.scan(SysfsPcie.PCI_DEVICES)),
+                ProcessTable.OF_HOST);
+        return new DriverUpdate(new UnlistedProcesses(checked, Path.of("/"), surroundings.owners()));
+    }
+
+    /**
+     * The GPUs of this host.
+     *
+     * @param withActivity whether to measure SM, tensor and DRAM activity
+     */
+    public static GpuSource ofThisHost(List<ProcessKindRule> rules, boolean withActivity) {
+        GpuSource all = new HostGpus(Arrays.stream(values())
+                .map(vendor -> vendor.gpus(vendor.source.open(withActivity), SysfsPcie.PCI_DEVICES))
+                .toList());
+        return StuckLoad.ofThisHost(new ProcessClassifier(new LinkComparison(all), LinuxProcess.PROC, rules));
     }
 
     /** Models of the GPUs of this host if it has none of NVIDIA. They need no driver package. */
@@ -138,7 +156,7 @@ public enum GpuVendor {
                 ? List.of()
                 : Arrays.stream(values())
                         .filter(vendor -> vendor != NVIDIA)
-                        .flatMap(vendor -> vendor.source.get().sample().gpus().stream())
+                        .flatMap(vendor -> vendor.source.open(false).sample().gpus().stream())
                         .map(Gpu::model)
                         .toList();
     }
@@ -189,9 +207,9 @@ public enum GpuVendor {
         return model.startsWith(prefix) ? model : prefix + model;
     }
 
-    /** The command with this name in the table of problems; any other text stays as it is. */
+    /** The command with this name in the table of problems, or empty if only NVIDIA has it. Any other text stays as it is. */
     public String command(String name) {
-        return commands.getOrDefault(name, name);
+        return commands.getOrDefault(name, NVIDIA.commands.containsKey(name) ? "" : name);
     }
 
     /** How programs name GPUs. */

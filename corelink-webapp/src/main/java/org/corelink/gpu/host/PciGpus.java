@@ -1,10 +1,10 @@
 package org.corelink.gpu.host;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import org.corelink.gpu.SysfsPcie;
 import org.corelink.shared.Impure;
 
 /** Which driver the GPUs of a vendor are bound to. Not thread-safe. */
@@ -42,7 +42,7 @@ final class PciGpus implements Supplier<PciGpus.Bindings> {
         }
         List<String> drivers = devices.stream()
                 .filter(Files::isDirectory)
-                .map(PciGpus::driverOf)
+                .map(SysfsPcie::driverOf)
                 .toList();
         return new Bindings(
                 drivers.size(),
@@ -53,15 +53,5 @@ final class PciGpus implements Supplier<PciGpus.Bindings> {
     /** Some GPUs have a VFIO driver of their own, such as {@code nvgrace_gpu_vfio_pci}. Xen's is called {@code pciback}. */
     private static boolean isPassthrough(String driver) {
         return driver.contains("vfio") || driver.endsWith("pciback") || driver.equals("pci-stub");
-    }
-
-    /** Empty if the device has none. */
-    private static String driverOf(Path device) {
-        try {
-            return String.valueOf(
-                    Files.readSymbolicLink(device.resolve("driver")).getFileName());
-        } catch (IOException e) {
-            return "";
-        }
     }
 }

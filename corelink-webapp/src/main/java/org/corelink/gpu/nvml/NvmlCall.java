@@ -72,6 +72,17 @@ enum NvmlCall {
     MPS_PROCESSES(
             NvmlShape.HPP, "nvmlDeviceGetMPSComputeRunningProcesses_v3", "nvmlDeviceGetMPSComputeRunningProcesses_v2"),
     MPS_PROCESSES_OLD(NvmlShape.HPP, "nvmlDeviceGetMPSComputeRunningProcesses"),
+    FABRIC(NvmlShape.HP, "nvmlDeviceGetGpuFabricInfoV"),
+    FABRIC_OLD(NvmlShape.HP, "nvmlDeviceGetGpuFabricInfo"),
+    VIRTUALIZATION(NvmlShape.HP, "nvmlDeviceGetVirtualizationMode"),
+    VGPU_LICENSES(NvmlShape.HP, "nvmlDeviceGetGridLicensableFeatures_v4"),
+    CONFIDENTIAL_STATE(NvmlShape.P, "nvmlSystemGetConfComputeState"),
+    CONFIDENTIAL_READY(NvmlShape.P, "nvmlSystemGetConfComputeGpusReadyState"),
+    GPM_SUPPORT(NvmlShape.HP, "nvmlGpmQueryDeviceSupport"),
+    GPM_ALLOCATE(NvmlShape.P, "nvmlGpmSampleAlloc"),
+    GPM_FREE(NvmlShape.H, "nvmlGpmSampleFree"),
+    GPM_SAMPLE(NvmlShape.HH, "nvmlGpmSampleGet"),
+    GPM_METRICS(NvmlShape.P, "nvmlGpmMetricsGet"),
     EVENT_SET(NvmlShape.P, "nvmlEventSetCreate"),
     EVENT_SET_FREE(NvmlShape.H, "nvmlEventSetFree"),
     EVENT_REGISTER(NvmlShape.HHH, "nvmlDeviceRegisterEvents"),
@@ -104,7 +115,11 @@ enum NvmlCall {
         static final int NO_PERMISSION = 4;
         static final int NOT_FOUND = 6;
         static final int INSUFFICIENT_SIZE = 7;
+        static final int INSUFFICIENT_POWER = 8;
+        static final int IRQ_ISSUE = 11;
         static final int FUNCTION_NOT_FOUND = 13;
+        static final int GPU_IS_LOST = 15;
+        static final int RESET_REQUIRED = 16;
         static final int ARGUMENT_VERSION_MISMATCH = 25;
         static final int DEPRECATED = 26;
 
@@ -135,6 +150,7 @@ enum NvmlCall {
         IP(ValueLayout.JAVA_INT, ValueLayout.ADDRESS),
         IPI(ValueLayout.JAVA_INT, ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
         H(ValueLayout.JAVA_LONG),
+        HH(ValueLayout.JAVA_LONG, ValueLayout.JAVA_LONG),
         HP(ValueLayout.JAVA_LONG, ValueLayout.ADDRESS),
         HPI(ValueLayout.JAVA_LONG, ValueLayout.ADDRESS, ValueLayout.JAVA_INT),
         HIP(ValueLayout.JAVA_LONG, ValueLayout.JAVA_INT, ValueLayout.ADDRESS),

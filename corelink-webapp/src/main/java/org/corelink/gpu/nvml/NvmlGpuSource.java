@@ -12,12 +12,12 @@ import org.corelink.gpu.ChosenGpuSource.Opening;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuInventory;
 import org.corelink.gpu.GpuMetric;
-import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.GpuSource;
 import org.corelink.gpu.GpuSurroundings;
 import org.corelink.gpu.KnownCards;
 import org.corelink.gpu.nvml.NvmlCall.NvmlResult;
+import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * card or loses one; from time to time, sooner while something is wrong; and at once when it reports that it is not open,
  * as after the driver was reloaded.
  */
+@Impure
 public final class NvmlGpuSource implements GpuSource {
     /** Samples after which NVML is opened anew while all is well. */
     static final int SAMPLES_PER_OPENING = 600;
@@ -56,6 +57,8 @@ public final class NvmlGpuSource implements GpuSource {
     private final NvmlReader reader;
     private final NvmlInventory inventories;
     private final NvmlReadings readings;
+    private final NvmlReadiness readiness;
+    private final Optional<NvmlActivity> activity;
     private final NvmlXids xids;
     private final NvmlTopology topology;
     private final GpuSurroundings surroundings;
@@ -78,24 +81,26 @@ public final class NvmlGpuSource implements GpuSource {
     private @Nullable String driver;
     private @Nullable String cuda;
 
-    NvmlGpuSource(NvmlLibrary library, GpuSurroundings surroundings, Path devices) {
+    NvmlGpuSource(NvmlLibrary library, GpuSurroundings surroundings, Path devices, boolean withActivity) {
         this.library = library;
         this.devices = devices;
         this.surroundings = surroundings;
         reader = new NvmlReader(library);
         inventories = new NvmlInventory(reader, surroundings);
         readings = new NvmlReadings(reader, surroundings);
+        readiness = new NvmlReadiness(reader);
+        activity = withActivity ? Optional.of(new NvmlActivity(reader, System::nanoTime)) : Optional.empty();
         xids = new NvmlXids(library);
         topology = new NvmlTopology(reader);
     }
 
     /** The source for this node: {@code libnvidia-ml.so.1} where a driver installs it. */
-    public static Candidate ofThisHost(GpuSurroundings surroundings) {
-        return of(LIBRARIES, surroundings);
+    public static Candidate ofThisHost(GpuSurroundings surroundings, boolean withActivity) {
+        return of(LIBRARIES, surroundings, withActivity);
     }
 
     /** The source behind the first of these libraries that can be loaded, each given by its name or path. */
-    public static Candidate of(List<Path> libraries, GpuSurroundings surroundings) {
+    public static Candidate of(List<Path> libraries, GpuSurroundings surroundings, boolean withActivity) {
         return new Candidate(
                 NAME,
                 () -> libraries.stream()
@@ -103,7 +108,7 @@ public final class NvmlGpuSource implements GpuSource {
                         .flatMap(Optional::stream)
                         .findFirst()
                         .<Opening>map(loaded -> new Opening.Ready(
-                                new NvmlGpuSource(loaded, surroundings, DEVICES), LIBRARY + " is loaded"))
+                                new NvmlGpuSource(loaded, surroundings, DEVICES, withActivity), LIBRARY + " is loaded"))
                         .orElseGet(() -> new Opening.Missing(LIBRARY + " can't be loaded")));
     }
 
@@ -164,6 +169,7 @@ public final class NvmlGpuSource implements GpuSource {
 
     private void close() {
         if (isOpen) {
+            activity.ifPresent(NvmlActivity::close);
             xids.close();
             library.call(NvmlCall.SHUTDOWN);
         }
@@ -171,6 +177,7 @@ public final class NvmlGpuSource implements GpuSource {
         age = 0;
         known.clear();
         topology.forget();
+        readiness.forget();
         readings.forget();
     }
 
@@ -233,7 +240,7 @@ public final class NvmlGpuSource implements GpuSource {
 
     private Gpu read(int index, int result) {
         if (result != NvmlResult.SUCCESS) {
-            return KnownCards.broken(index, null, library.inWords(result));
+            return KnownCards.broken(index, null, readings.condition(result));
         }
         long device = reader.longAt(0);
         reader.begin();
@@ -241,14 +248,14 @@ public final class NvmlGpuSource implements GpuSource {
         GpuInventory inventory =
                 before == null ? inventories.of(index, device, driver, cuda) : inventories.refreshed(before, device);
         xids.listenTo(device, nameOf(inventory));
-        GpuReading reading = readings.of(device);
-        Gpu gpu = Gpu.of(inventory, reading, reader.faults());
-        if (inventory.mig().isEnabled() && reading.memoryTotalMiB() == null && readings.isMemoryDenied(device)) {
-            gpu = new Gpu(inventory, reading, gpu.condition().withMigDenied());
+        Gpu gpu = readings.of(inventory, device);
+        if (inventory.mig().isEnabled() && gpu.reading().memoryTotalMiB() == null && readings.isMemoryDenied(device)) {
+            gpu = gpu.with(gpu.condition().withMigDenied());
         }
-        if (reader.faults().isEmpty()) {
+        if (reader.errors().isEmpty()) {
             known.put(device, inventory);
         }
-        return withAdvice(gpu, device);
+        Gpu checked = withAdvice(readiness.addTo(gpu, device), device);
+        return activity.map(meter -> meter.addTo(checked, device)).orElse(checked);
     }
 }

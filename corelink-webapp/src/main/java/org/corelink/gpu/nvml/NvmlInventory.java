@@ -80,7 +80,7 @@ final class NvmlInventory {
                 known.powerLimits(),
                 new PcieLinks(now(device), pcie.card(), pcie.slot(), pcie.bottleneck()),
                 known.mig().isEnabled() ? mig(device) : known.mig(),
-                known.computeMode(),
+                computeMode(device),
                 known.nvLinks());
     }
 

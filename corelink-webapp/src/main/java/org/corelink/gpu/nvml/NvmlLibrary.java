@@ -154,6 +154,11 @@ final class NvmlLibrary {
                 out.asSlice(3 * Integer.BYTES, Integer.BYTES)));
     }
 
+    /** Calls a function of shape {@link NvmlShape#HH}. */
+    int callWithHandles(NvmlCall call, long handle, long other) {
+        return run(call, function -> (int) function.invokeExact(handle, other));
+    }
+
     /** Calls a function of shape {@link NvmlShape#HHP}. */
     int callForPair(NvmlCall call, long handle, long other, MemorySegment out) {
         return run(call, function -> (int) function.invokeExact(handle, other, out));

@@ -4,10 +4,10 @@ import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
-import java.util.Set;
 import org.corelink.gpu.GpuInventory.GpuIdentity;
 import org.corelink.gpu.nvml.NvmlCall.NvmlResult;
 import org.corelink.shared.PrintableText;
@@ -29,14 +29,14 @@ final class NvmlReader {
     private static final double MILLIWATTS_PER_CENTIWATT = 10;
     private static final double CENTIWATTS = 100;
     private static final double MILLIJOULES_PER_WATT_HOUR = 3_600_000;
-    private static final int MAX_FAULTS = 16;
+
     private static final int BUFFER_BYTES = 256;
     private static final int SECOND = 64;
 
     private final NvmlLibrary library;
     private final MemorySegment buffer = Arena.ofAuto().allocate(BUFFER_BYTES, Long.BYTES);
     private final MemorySegment second = buffer.asSlice(SECOND);
-    private final Set<String> faults = new LinkedHashSet<>();
+    private final List<Integer> errors = new ArrayList<>();
 
     NvmlReader(NvmlLibrary library) {
         this.library = library;
@@ -47,23 +47,18 @@ final class NvmlReader {
     }
 
     void begin() {
-        faults.clear();
+        errors.clear();
     }
 
-    /** Errors since {@link #begin}, without duplicates. */
-    Set<String> faults() {
-        return faults;
+    /** The codes of the errors since {@link #begin}. */
+    List<Integer> errors() {
+        return errors;
     }
 
-    /** Keeps what a value means as a fault. */
-    void fault(String words) {
-        faults.add(words);
-    }
-
-    /** Whether the call gave a value; what is neither that nor "there is none" is kept as a fault. */
+    /** Whether the call gave a value; what is neither that nor "there is none" is kept as an error. */
     boolean succeeded(int result) {
-        if (result != NvmlResult.SUCCESS && !NvmlResult.isAbsence(result) && faults.size() < MAX_FAULTS) {
-            faults.add(library.inWords(result));
+        if (result != NvmlResult.SUCCESS && !NvmlResult.isAbsence(result)) {
+            errors.add(result);
         }
         return result == NvmlResult.SUCCESS;
     }

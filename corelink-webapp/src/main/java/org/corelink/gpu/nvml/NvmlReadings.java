@@ -3,9 +3,15 @@ package org.corelink.gpu.nvml;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import org.corelink.gpu.Gpu;
+import org.corelink.gpu.GpuCondition;
+import org.corelink.gpu.GpuInventory;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSurroundings;
@@ -34,6 +40,10 @@ final class NvmlReadings {
     /** {@code nvmlUtilization_t}: gpu, then memory. */
     private static final int MEMORY_UTILIZATION_OFFSET = 4;
 
+    /** One of these codes is enough, the worst first. */
+    private static final List<Integer> FATAL = List.of(
+            NvmlResult.GPU_IS_LOST, NvmlResult.RESET_REQUIRED, NvmlResult.INSUFFICIENT_POWER, NvmlResult.IRQ_ISSUE);
+
     private final NvmlReader reader;
     private final NvmlTemperatures temperatures;
     private final RareValues<Map<GpuMetric, Integer>> throughput;
@@ -52,41 +62,76 @@ final class NvmlReadings {
         this.processes = new NvmlProcesses(reader, surroundings);
     }
 
-    /** Everything but the newest error number, which the driver reports by itself. */
-    GpuReading of(long device) {
+    /** A sample of the GPU, with everything but the newest error number, which the driver reports by itself. */
+    Gpu of(GpuInventory inventory, long device) {
         Map<GpuMetric, Integer> known = new EnumMap<>(GpuMetric.class);
-        putUtilization(known, device);
-        NvmlMemory.Amount amount = memory.of(device);
-        put(known, GpuMetric.MEMORY_USED, amount.used());
-        put(known, GpuMetric.MEMORY_TOTAL, amount.total());
+        Set<GpuMetric> failed = EnumSet.noneOf(GpuMetric.class);
+        readVital(GpuMetric.UTILIZATION, failed, () -> putUtilization(known, device));
+        readVital(GpuMetric.MEMORY_USED, failed, () -> putMemory(known, device));
+        readVital(
+                GpuMetric.PERFORMANCE_STATE,
+                failed,
+                () -> put(known, GpuMetric.PERFORMANCE_STATE, reader.number(NvmlCall.PERFORMANCE_STATE, device)));
         put(known, GpuMetric.POWER, reader.watts(NvmlCall.POWER, device));
         put(known, GpuMetric.POWER_LIMIT, reader.watts(NvmlCall.POWER_LIMIT, device));
         put(known, GpuMetric.ENERGY, reader.wattHours(NvmlCall.ENERGY, device));
         put(known, GpuMetric.FAN, reader.number(NvmlCall.FAN, device));
         put(known, GpuMetric.SM_CLOCK, reader.number(NvmlCall.CLOCK, device, SM));
         put(known, GpuMetric.MEMORY_CLOCK, reader.number(NvmlCall.CLOCK, device, MEM));
-        put(known, GpuMetric.PERFORMANCE_STATE, reader.number(NvmlCall.PERFORMANCE_STATE, device));
-        if (!reader.faults().isEmpty()) {
+        if (!reader.errors().isEmpty()) {
             forget();
         }
-        putRare(known, device);
-        return new GpuReading(known, throttleReasons(device), processes.of(device));
+        readVital(GpuMetric.TEMPERATURE, failed, () -> known.putAll(temperatures.of(device)));
+        known.putAll(throughput.of(device));
+        put(known, GpuMetric.NUMA_NODE, numaNodes.of(device));
+        NvmlErrors found = errors.of(device);
+        known.putAll(found.counters());
+        failed.removeAll(known.keySet());
+        Gpu gpu = Gpu.of(inventory, new GpuReading(known, throttleReasons(device), processes.of(device)), List.of());
+        return gpu.with(condition(gpu, failed.size() >= GpuCondition.HUNG_ERRORS, found.fault()));
+    }
+
+    private void readVital(GpuMetric metric, Set<GpuMetric> failed, Runnable read) {
+        int before = reader.errors().size();
+        read.run();
+        if (reader.errors().size() > before) {
+            failed.add(metric);
+        }
+    }
+
+    /** Decides by NVML's codes. Its messages differ between drivers. */
+    private GpuCondition condition(Gpu gpu, boolean isHung, @Nullable String advice) {
+        List<Integer> codes = reader.errors();
+        Optional<Integer> fatal = FATAL.stream().filter(codes::contains).findFirst();
+        if (fatal.isPresent()) {
+            return condition(fatal.get());
+        }
+        if (advice != null && !advice.equals(GpuCondition.REMAPPING_PENDING)) {
+            return GpuCondition.error(advice);
+        }
+        if (!codes.isEmpty() && (isHung || !gpu.reading().hasMainMetrics())) {
+            return condition(codes.getFirst());
+        }
+        return advice == null ? gpu.condition() : new GpuCondition(GpuCondition.State.WORKING, advice);
+    }
+
+    /** The condition of a GPU that fails with this code. */
+    GpuCondition condition(int code) {
+        return code == NvmlResult.GPU_IS_LOST
+                ? new GpuCondition(GpuCondition.State.LOST, GpuCondition.LOST)
+                : GpuCondition.error(reader.library().inWords(code));
+    }
+
+    private void putMemory(Map<GpuMetric, Integer> known, long device) {
+        NvmlMemory.Amount amount = memory.of(device);
+        put(known, GpuMetric.MEMORY_USED, amount.used());
+        put(known, GpuMetric.MEMORY_TOTAL, amount.total());
+        put(known, GpuMetric.MEMORY_RESERVED, amount.reserved());
     }
 
     /** Whether the driver denies this process access to the memory readings. */
     boolean isMemoryDenied(long device) {
         return memory.isDenied(device);
-    }
-
-    private void putRare(Map<GpuMetric, Integer> known, long device) {
-        known.putAll(temperatures.of(device));
-        known.putAll(throughput.of(device));
-        put(known, GpuMetric.NUMA_NODE, numaNodes.of(device));
-        NvmlErrors found = errors.of(device);
-        known.putAll(found.counters());
-        if (found.fault() != null) {
-            reader.fault(found.fault());
-        }
     }
 
     /** Reads everything in the next sample: after an error, and when devices got other handles. */
@@ -144,6 +189,7 @@ final class NvmlReadings {
         private static final int VERSION_2 = 40 | 2 << 24;
 
         private static final int TOTAL_2 = 8;
+        private static final int FREE_2 = 24;
         private static final int USED_2 = 32;
 
         /** {@code nvmlMemory_t}: total, free, used; there the used part includes what the driver reserves. */
@@ -152,7 +198,7 @@ final class NvmlReadings {
         private static final int USED = 16;
         private static final double MIB = 1 << 20;
 
-        private static final Amount NONE = new Amount(null, null);
+        private static final Amount NONE = new Amount(null, null, null);
 
         private final NvmlReader reader;
 
@@ -161,7 +207,10 @@ final class NvmlReadings {
         }
 
         /** Memory, MiB; null is unknown. */
-        record Amount(@Nullable Integer used, @Nullable Integer total) {}
+        record Amount(
+                @Nullable Integer used,
+                @Nullable Integer total,
+                @Nullable Integer reserved) {}
 
         Amount of(long device) {
             MemorySegment buffer = reader.cleared();
@@ -172,7 +221,7 @@ final class NvmlReadings {
                         ? amount(USED, TOTAL)
                         : NONE;
             }
-            return reader.succeeded(result) ? amount(USED_2, TOTAL_2) : NONE;
+            return reader.succeeded(result) ? withReserved(amount(USED_2, TOTAL_2)) : NONE;
         }
 
         boolean isDenied(long device) {
@@ -181,7 +230,20 @@ final class NvmlReadings {
 
         private Amount amount(int used, int total) {
             return new Amount(
-                    mib(GpuMetric.MEMORY_USED, reader.longAt(used)), mib(GpuMetric.MEMORY_TOTAL, reader.longAt(total)));
+                    mib(GpuMetric.MEMORY_USED, reader.longAt(used)),
+                    mib(GpuMetric.MEMORY_TOTAL, reader.longAt(total)),
+                    null);
+        }
+
+        /** Takes the remainder, so that free memory is NVML's figure despite the rounding. */
+        private Amount withReserved(Amount amount) {
+            Integer free = mib(GpuMetric.MEMORY_TOTAL, reader.longAt(FREE_2));
+            return amount.used == null || amount.total == null || free == null
+                    ? amount
+                    : new Amount(
+                            amount.used,
+                            amount.total,
+                            GpuMetric.MEMORY_RESERVED.believed((double) amount.total - amount.used - free));
         }
 
         /** The number of bytes as a metric of MiB; all bits set stand for unknown, and are below zero here. */

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.gpu.Gpu;
+import org.corelink.gpu.GpuCondition;
 import org.corelink.gpu.GpuInventory;
 import org.corelink.gpu.GpuInventory.ComputeMode;
 import org.corelink.gpu.GpuInventory.GpuIdentity;
@@ -39,6 +40,7 @@ final class NvidiaSmiGpu {
             Map.entry(GpuMetric.ENCODER, "utilization.encoder"),
             Map.entry(GpuMetric.DECODER, "utilization.decoder"),
             Map.entry(GpuMetric.PERFORMANCE_STATE, "pstate"),
+            Map.entry(GpuMetric.MEMORY_RESERVED, "memory.reserved"),
             Map.entry(GpuMetric.CORRECTED_ERRORS, "ecc.errors.corrected.volatile.total"),
             Map.entry(GpuMetric.UNCORRECTED_ERRORS, "ecc.errors.uncorrected.volatile.total"),
             Map.entry(GpuMetric.LIFETIME_CORRECTED_ERRORS, "ecc.errors.corrected.aggregate.total"),
@@ -104,6 +106,14 @@ final class NvidiaSmiGpu {
                 computeMode(),
                 null);
         Gpu gpu = Gpu.of(inventory, reading, values.faults());
+        List<String> errors = GpuCondition.VITAL.stream()
+                .sorted()
+                .map(COLUMNS::get)
+                .filter(values::isError)
+                .toList();
+        if (gpu.condition().isWorking() && errors.size() >= GpuCondition.HUNG_ERRORS) {
+            gpu = gpu.with(GpuCondition.error(values.word(errors.getFirst())));
+        }
         return inventory.mig().isEnabled() && values.isDenied("memory.used")
                 ? new Gpu(inventory, reading, gpu.condition().withMigDenied())
                 : gpu;

@@ -22,6 +22,7 @@ enum NvidiaSmiQuery {
             "utilization.decoder",
             "memory.used",
             "memory.total",
+            "memory.reserved",
             "temperature.gpu",
             "power.draw",
             "enforced.power.limit",

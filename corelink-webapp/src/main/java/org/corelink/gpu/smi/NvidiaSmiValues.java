@@ -32,6 +32,11 @@ final class NvidiaSmiValues {
         return NvidiaSmiWord.of(row.getOrDefault(column, "")).text();
     }
 
+    boolean isError(String column) {
+        NvidiaSmiWord word = NvidiaSmiWord.of(row.getOrDefault(column, ""));
+        return word.number().isEmpty() && !word.isAbsent();
+    }
+
     boolean isDenied(String column) {
         return word(column).equalsIgnoreCase(DENIED);
     }

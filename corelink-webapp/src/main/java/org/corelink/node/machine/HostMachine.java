@@ -21,6 +21,7 @@ public final class HostMachine implements Supplier<MachineReading> {
     private final Duration timeout;
     private final IsolatedSource<List<Disk>> disks;
     private final IsolatedSource<List<HangingMount>> hanging;
+    private final IsolatedSource<MountFaults> faults;
     private final IsolatedSource<List<Port>> ports;
     private final IsolatedSource<List<String>> restart;
     private final IsolatedSource<Optional<PreviousBoot>> boot;
@@ -29,13 +30,14 @@ public final class HostMachine implements Supplier<MachineReading> {
     /** Reads the host whose files are below {@code root}. */
     HostMachine(Path root, Supplier<PreviousBoot> previousBoot, Duration timeout) {
         this.timeout = timeout;
-        Mounts mounts = new Mounts(root.resolve("proc/self/mountinfo"));
+        Mounts mounts = new Mounts(root);
         Ports cards = new Ports(root.resolve("sys/class"));
         SleepMeter sleep = new SleepMeter();
         String user = System.getProperty("user.name", "");
         String command = System.getProperty("corelink.command", "");
         disks = new IsolatedSource<>("the disks", mounts::disks, List.of());
         hanging = new IsolatedSource<>("the network mounts", mounts::hanging, List.of());
+        faults = new IsolatedSource<>("the mounts", new MountWatch(root)::read, MountFaults.NONE);
         ports = new IsolatedSource<>(
                 "the network ports", () -> sleep.look() > 0 ? cards.readAfterSleep() : cards.read(), List.of());
         restart = new IsolatedSource<>("whether a reboot is due", new DueRestart(root)::packages, List.of());
@@ -49,7 +51,7 @@ public final class HostMachine implements Supplier<MachineReading> {
 
     @Override
     public MachineReading get() {
-        Stream.of(disks, hanging, ports, restart, boot, traits).forEach(IsolatedSource::start);
+        Stream.of(disks, hanging, faults, ports, restart, boot, traits).forEach(IsolatedSource::start);
         long deadline = System.nanoTime() + timeout.toNanos();
         return new MachineReading(
                 disks.await(deadline),
@@ -57,7 +59,9 @@ public final class HostMachine implements Supplier<MachineReading> {
                 ports.await(deadline),
                 restart.await(deadline),
                 boot.await(deadline).orElse(null),
-                traits.await(deadline));
+                traits.await(deadline),
+                WakeReading.UNKNOWN,
+                faults.await(deadline));
     }
 
     private static Set<HostTrait> traitsOf(Path root, String user, String command) {

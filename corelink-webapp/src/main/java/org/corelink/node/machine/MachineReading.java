@@ -24,7 +24,8 @@ public record MachineReading(
         List<String> restart,
         @Nullable PreviousBoot previousBoot,
         Set<HostTrait> traits,
-        WakeReading wake) {
+        WakeReading wake,
+        MountFaults mountFaults) {
     /** Nothing is known, or nothing needs attention. */
     public static final MachineReading UNKNOWN = new MachineReading(List.of(), List.of(), List.of(), List.of());
 
@@ -39,7 +40,7 @@ public record MachineReading(
         traits = traits.isEmpty() ? Set.of() : Collections.unmodifiableSet(EnumSet.copyOf(traits));
     }
 
-    /** Without hardware addresses. */
+    /** Without hardware addresses and mount faults. */
     public MachineReading(
             List<Disk> disks,
             List<HangingMount> hanging,
@@ -47,7 +48,7 @@ public record MachineReading(
             List<String> restart,
             @Nullable PreviousBoot previousBoot,
             Set<HostTrait> traits) {
-        this(disks, hanging, ports, restart, previousBoot, traits, WakeReading.UNKNOWN);
+        this(disks, hanging, ports, restart, previousBoot, traits, WakeReading.UNKNOWN, MountFaults.NONE);
     }
 
     /** Without the traits of the host. */
@@ -66,11 +67,15 @@ public record MachineReading(
     }
 
     public MachineReading with(Set<HostTrait> others) {
-        return new MachineReading(disks, hanging, ports, restart, previousBoot, others, wake);
+        return new MachineReading(disks, hanging, ports, restart, previousBoot, others, wake, mountFaults);
     }
 
     public MachineReading with(WakeReading other) {
-        return new MachineReading(disks, hanging, ports, restart, previousBoot, traits, other);
+        return new MachineReading(disks, hanging, ports, restart, previousBoot, traits, other, mountFaults);
+    }
+
+    public MachineReading with(MountFaults faults) {
+        return new MachineReading(disks, hanging, ports, restart, previousBoot, traits, wake, faults);
     }
 
     /**

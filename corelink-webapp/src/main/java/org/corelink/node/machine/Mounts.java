@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.corelink.files.TimedReads;
 import org.corelink.files.UnansweredException;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.linux.Mount;
-import org.corelink.linux.ProcFiles;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
 
@@ -32,7 +32,7 @@ final class Mounts {
     private static final long BYTES_PER_MIB = 1 << 20;
     private static final int STEPS = 200;
 
-    private final Path table;
+    private final Path root;
     private final Consumer<Path> request;
     private final LongSupplier nanoTime;
 
@@ -43,18 +43,18 @@ final class Mounts {
     private volatile List<Mount> unresponsive = List.of();
 
     /**
-     * The file systems in {@code table}.
+     * The file systems of the host with this root directory, which is {@code /} outside tests.
      *
      * @param request asks a network file system; returns when it answers
      */
-    Mounts(Path table, Consumer<Path> request, LongSupplier nanoTime) {
-        this.table = table;
+    Mounts(Path root, Consumer<Path> request, LongSupplier nanoTime) {
+        this.root = root;
         this.request = request;
         this.nanoTime = nanoTime;
     }
 
-    Mounts(Path table) {
-        this(table, Mounts::ask, System::nanoTime);
+    Mounts(Path root) {
+        this(root, Mounts::ask, System::nanoTime);
     }
 
     private record Request(Thread thread, long startNanos) {}
@@ -62,7 +62,7 @@ final class Mounts {
     List<Disk> disks() {
         List<Disk> disks = new ArrayList<>();
         List<Mount> timedOut = new ArrayList<>();
-        for (Mount mount : FileSystems.disks(mounts())) {
+        for (Mount mount : FileSystems.read(root).disks()) {
             try {
                 TimedReads.call(Path.of(mount.point()), () -> disk(mount)).ifPresent(disks::add);
             } catch (UnansweredException e) {
@@ -76,7 +76,7 @@ final class Mounts {
     }
 
     private List<Mount> mounts() {
-        return Mount.parse(ProcFiles.read(table));
+        return LinuxProcess.self(root.resolve("proc")).mounts();
     }
 
     private static Optional<Disk> disk(Mount mount) throws IOException {
@@ -101,7 +101,7 @@ final class Mounts {
     /** Those that have not answered since an earlier call. Asks the others again. */
     List<HangingMount> hanging() {
         List<Mount> network = mounts().stream()
-                .filter(mount -> FileSystems.isNetwork(mount) || unresponsive.contains(mount))
+                .filter(mount -> FileSystems.isNetwork(mount.type()) || unresponsive.contains(mount))
                 .toList();
         requests.keySet().retainAll(network.stream().map(Mount::point).toList());
         return network.stream()

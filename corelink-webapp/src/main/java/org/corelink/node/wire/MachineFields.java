@@ -11,6 +11,7 @@ import org.corelink.node.machine.MachineReading;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.MachineReading.Port;
+import org.corelink.node.machine.MountFaults;
 import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.machine.WakeReading;
 import org.corelink.node.wire.WireField.Home;
@@ -72,6 +73,15 @@ final class MachineFields {
                     NUMBER),
             MachineReading::ports);
 
+    static final NodeField<List<String>> READ_ONLY =
+            field("readonly", 157, TEXT, machine -> machine.mountFaults().readOnly());
+
+    static final NodeField<List<String>> MISSING_DISKS =
+            field("nodisk", 158, TEXT, machine -> machine.mountFaults().missingDisks());
+
+    static final NodeField<List<String>> MISSING_SHARES =
+            field("noshare", 159, TEXT, machine -> machine.mountFaults().missingShares());
+
     /** Packages. */
     static final NodeField<List<String>> RESTART = field("restart", 103, TEXT, MachineReading::restart);
 
@@ -103,7 +113,8 @@ final class MachineFields {
             });
 
     /** The most important first. */
-    static final List<WireField<?>> ALL = List.of(PREVIOUS_BOOT, HANGING, RESTART, PORTS, INODES, TRAITS, DISKS);
+    static final List<WireField<?>> ALL = List.of(
+            PREVIOUS_BOOT, HANGING, READ_ONLY, MISSING_DISKS, MISSING_SHARES, RESTART, PORTS, INODES, TRAITS, DISKS);
 
     private MachineFields() {}
 
@@ -128,7 +139,8 @@ final class MachineFields {
                 or(RESTART, inventory),
                 PREVIOUS_BOOT.in(inventory),
                 Objects.requireNonNullElse(TRAITS.in(inventory), Set.of()),
-                Objects.requireNonNullElse(WAKE.in(inventory), WakeReading.UNKNOWN));
+                Objects.requireNonNullElse(WAKE.in(inventory), WakeReading.UNKNOWN),
+                new MountFaults(or(READ_ONLY, inventory), or(MISSING_DISKS, inventory), or(MISSING_SHARES, inventory)));
     }
 
     private static List<Disk> disks(StateDraft inventory) {

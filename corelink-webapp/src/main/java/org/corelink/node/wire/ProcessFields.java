@@ -2,6 +2,7 @@ package org.corelink.node.wire;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.LongStream;
@@ -10,6 +11,7 @@ import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuProcess;
+import org.corelink.gpu.ProcessKind;
 import org.corelink.node.wire.PayloadParser.InvalidPayloadException;
 import org.corelink.node.wire.WireField.GpuColumn;
 import org.corelink.node.wire.WireField.Home;
@@ -24,7 +26,7 @@ import tools.jackson.core.JsonGenerator;
  * command line leaves its node, for it may hold a secret; the name of the program does.
  */
 final class ProcessFields {
-    /** If a GPU has more processes, none are published: an incomplete list would look complete. */
+    /** If a GPU has more jobs, no processes are published: an incomplete list would look complete. */
     static final int MAX_PROCESSES = 8;
 
     /** Longest name of an account or a program, in characters. */
@@ -37,10 +39,15 @@ final class ProcessFields {
     /** By their place: new ones come last. */
     private static final List<GpuProcess.Type> TYPES = List.of(GpuProcess.Type.values());
 
+    private static final List<ProcessKind> KINDS = List.of(ProcessKind.values());
+
+    /** A later release can add kinds, which are jobs here. */
+    private static final int MAX_KIND = 255;
+
     private static final int MAX_MIB = GpuMetric.MEMORY_USED.highest();
 
     private static final ValueForm<List<@Nullable Long>> NUMBERS =
-            ValueForm.numbers(MAX_PID, TYPES.size() - 1, MAX_MIB);
+            ValueForm.numbers(MAX_PID, TYPES.size() - 1, MAX_MIB, MAX_KIND);
 
     /** Follows the program if the user is a guess. It is in the same array as the user, so the name never arrives without it. */
     private static final String GUESS = "?";
@@ -48,7 +55,7 @@ final class ProcessFields {
     private static final ValueForm<List<@Nullable String>> NAMES =
             ValueForm.texts(MAX_NAME_LENGTH, MAX_NAME_LENGTH, GUESS.length());
 
-    /** Of each process: its id, its type, the MiB that it uses. */
+    /** Of each process: its id, its type, the MiB that it uses, and its kind unless it's an ordinary job. */
     static final GpuColumn<List<GpuProcess>> PROCESSES = new GpuColumn<>(
             "procs",
             53,
@@ -89,13 +96,24 @@ final class ProcessFields {
 
     private ProcessFields() {}
 
+    /** A desktop easily has more processes than fit, so its smallest ones make room for jobs. */
     private static @Nullable List<GpuProcess> published(Gpu gpu) {
         List<GpuProcess> all = gpu.reading().processes();
-        return all == null
-                        || all.size() > MAX_PROCESSES
-                        || all.stream().anyMatch(process -> process.pid() < 0 || process.pid() > MAX_PID)
+        if (all == null || all.stream().anyMatch(process -> process.pid() < 0 || process.pid() > MAX_PID)) {
+            return null;
+        }
+        if (all.size() <= MAX_PROCESSES) {
+            return all;
+        }
+        return gpu.reading().jobs().count() > MAX_PROCESSES
                 ? null
-                : all;
+                : all.stream()
+                        .sorted(Comparator.comparing(GpuProcess::isJob)
+                                .thenComparingInt(process -> Objects.requireNonNullElse(process.memoryMiB(), 0))
+                                .reversed())
+                        .limit(MAX_PROCESSES)
+                        .sorted(Comparator.comparingLong(GpuProcess::pid))
+                        .toList();
     }
 
     private static @Nullable List<GpuProcess.Owner> owners(Gpu gpu) {
@@ -142,7 +160,12 @@ final class ProcessFields {
     private static GpuProcess fitted(GpuProcess process) {
         Integer memory = process.memoryMiB();
         boolean believed = memory != null && memory >= 0 && memory <= MAX_MIB;
-        return new GpuProcess(process.pid(), process.type(), believed ? memory : null, GpuProcess.Owner.UNKNOWN);
+        return new GpuProcess(
+                process.pid(),
+                process.type(),
+                believed ? memory : null,
+                GpuProcess.Owner.UNKNOWN,
+                process.reportedKind());
     }
 
     private static GpuProcess.Owner fitted(GpuProcess.Owner owner) {
@@ -169,7 +192,10 @@ final class ProcessFields {
                         Arrays.asList(
                                 process.pid(),
                                 (long) TYPES.indexOf(process.type()),
-                                memory == null ? null : (Long) memory.longValue()));
+                                memory == null ? null : (Long) memory.longValue(),
+                                process.reportedKind() == null
+                                        ? null
+                                        : (Long) (long) KINDS.indexOf(process.reportedKind())));
     }
 
     private static void write(JsonGenerator out, GpuProcess.Owner owner) {
@@ -181,6 +207,7 @@ final class ProcessFields {
         Long pid = numbers.get(0);
         Long type = numbers.get(1);
         Long memory = numbers.get(2);
+        Long kind = numbers.get(3);
         if (pid == null || type == null) {
             throw new InvalidPayloadException(field + " has a process without id or type");
         }
@@ -188,7 +215,8 @@ final class ProcessFields {
                 pid,
                 TYPES.get(type.intValue()),
                 memory == null ? null : (Integer) memory.intValue(),
-                GpuProcess.Owner.UNKNOWN);
+                GpuProcess.Owner.UNKNOWN,
+                kind == null ? null : kind < KINDS.size() ? KINDS.get(kind.intValue()) : ProcessKind.JOB);
     }
 
     private static GpuProcess.Owner readOwner(PayloadParser in, String field) throws InvalidPayloadException {
@@ -246,16 +274,12 @@ final class ProcessFields {
         String user = owner.user();
         String known = before.user();
         boolean isCut = user != null && user.length() == MAX_NAME_LENGTH && known != null && known.startsWith(user);
-        return new GpuProcess(
-                process.pid(),
-                process.type(),
-                process.memoryMiB(),
-                remote(
-                                user == null || isCut ? known : user,
-                                user == null ? before.isGuess() : owner.isGuess(),
-                                or(owner.program(), before.program()),
-                                or(owner.startMinutes(), before.startMinutes()))
-                        .withRun(or(owner.run(), before.run())));
+        return process.with(remote(
+                        user == null || isCut ? known : user,
+                        user == null ? before.isGuess() : owner.isGuess(),
+                        or(owner.program(), before.program()),
+                        or(owner.startMinutes(), before.startMinutes()))
+                .withRun(or(owner.run(), before.run())));
     }
 
     private static <T> @Nullable T or(@Nullable T value, @Nullable T before) {
@@ -277,16 +301,12 @@ final class ProcessFields {
             GpuProcess process = processes.get(i);
             GpuProcess.Owner owner = owners != null && i < owners.size() ? owners.get(i) : process.owner();
             String user = owner.user();
-            owned.add(new GpuProcess(
-                    process.pid(),
-                    process.type(),
-                    process.memoryMiB(),
-                    remote(
-                                    user == null ? null : LongNames.whole(user, pods, i),
-                                    owner.isGuess(),
-                                    owner.program(),
-                                    i < starts.size() ? starts.get(i) : owner.startMinutes())
-                            .withRun(i < runs.size() ? runs.get(i) : owner.run())));
+            owned.add(process.with(remote(
+                            user == null ? null : LongNames.whole(user, pods, i),
+                            owner.isGuess(),
+                            owner.program(),
+                            i < starts.size() ? starts.get(i) : owner.startMinutes())
+                    .withRun(i < runs.size() ? runs.get(i) : owner.run())));
         }
         return owned;
     }

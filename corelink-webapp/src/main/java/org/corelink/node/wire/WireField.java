@@ -394,7 +394,8 @@ sealed interface WireField<T> {
                                     SectionField.SECTIONS,
                                     MetricFields.of(NodeMetric.USERS),
                                     // Folders can have the names of users.
-                                    MachineFields.HANGING))
+                                    MachineFields.HANGING,
+                                    MachineFields.MISSING_SHARES))
                     .flatMap(List::stream)
                     .collect(Collectors.toUnmodifiableSet());
 

@@ -9,9 +9,10 @@ import java.util.Optional;
 import org.corelink.cluster.NodeView;
 import org.corelink.gpu.Availability;
 import org.corelink.gpu.Availability.Reason;
+import org.corelink.gpu.CudaObstacle;
 import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuInventory.ComputeMode;
 import org.corelink.gpu.GpuInventory.MigPartition.Instance;
+import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuReading;
 import org.corelink.node.reservation.Reservation;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +35,13 @@ record GpuSpace(
     static Optional<GpuSpace> of(NodeView node, Gpu gpu) {
         Availability availability = node.availability(gpu);
         Availability claims = withoutUse(availability);
-        if (gpu.inventory().computeMode() == ComputeMode.PROHIBITED) {
+        if (CudaObstacle.of(gpu).isPresent()) {
             return Optional.empty();
         }
         if (claims.isFree()) {
-            return availability.isFree() || !isExclusive(gpu) ? now(gpu, !availability.isFree()) : Optional.empty();
+            return availability.isFree() || !gpu.inventory().isExclusive()
+                    ? now(gpu, !availability.isFree())
+                    : Optional.empty();
         }
         return claims.without(Reason.RESERVED, Reason.JOB).isFree()
                 ? reservedUntil(node, gpu).flatMap(end -> later(gpu, end))
@@ -47,12 +50,8 @@ record GpuSpace(
 
     /** Other processes only reduce the space. Every other reason why a GPU isn't free rules it out. */
     private static Availability withoutUse(Availability availability) {
-        return availability.without(Reason.PROCESS, Reason.UNLISTED_LOAD, Reason.UNLISTED_MEMORY, Reason.RECENT_USE);
-    }
-
-    private static boolean isExclusive(Gpu gpu) {
-        ComputeMode mode = gpu.inventory().computeMode();
-        return mode == ComputeMode.EXCLUSIVE_PROCESS || mode == ComputeMode.EXCLUSIVE_THREAD;
+        return availability.without(
+                Reason.PROCESS, Reason.DESKTOP, Reason.UNLISTED_LOAD, Reason.UNLISTED_MEMORY, Reason.RECENT_USE);
     }
 
     private static Optional<Instant> reservedUntil(NodeView node, Gpu gpu) {
@@ -82,7 +81,9 @@ record GpuSpace(
         }
         // What the CPU uses of unified memory isn't released with the GPU.
         long released = Objects.requireNonNullElse(reading.memoryUsedMiB(), 0);
-        long mib = reading.isMemoryShared() ? Math.min(total, free + released) : total;
+        long mib = reading.isMemoryShared()
+                ? Math.min(total, free + released)
+                : total - Objects.requireNonNullElse(reading.value(GpuMetric.MEMORY_RESERVED), 0);
         return Optional.of(new GpuSpace(gpu, mib, end, false, null));
     }
 
@@ -101,13 +102,14 @@ record GpuSpace(
     /** Why a new process can't have all of a GPU's memory now; empty if it can. */
     static Optional<String> obstacle(NodeView node, Gpu gpu) {
         Availability availability = node.availability(gpu);
+        if (CudaObstacle.of(gpu).isPresent()) {
+            return CudaObstacle.of(gpu).map(CudaObstacle::describe);
+        }
         Optional<Reason> claim = withoutUse(availability).reason();
         if (claim.isPresent()) {
             return claim.map(Reason::describe);
         }
-        if (gpu.inventory().computeMode() == ComputeMode.PROHIBITED) {
-            return Optional.of("compute mode is set to prohibited");
-        }
+
         if (gpu.inventory().mig().isEnabled()) {
             return Optional.of(
                     gpu.inventory().mig().instances().isEmpty()
@@ -119,7 +121,8 @@ record GpuSpace(
         }
         Optional<String> use = availability
                 .reason()
-                .map(reason -> reason.describe() + (isExclusive(gpu) ? ", in exclusive compute mode" : ""));
+                .map(reason ->
+                        reason.describe() + (gpu.inventory().isExclusive() ? ", in exclusive compute mode" : ""));
         return gpu.reading().isMemoryShared()
                 ? Optional.of(use.map(text -> text + ", and ").orElse("") + "memory is shared with the CPU")
                 : use;

@@ -10,11 +10,16 @@ import org.corelink.cluster.Views;
 import org.corelink.feature.model.SampleModels;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
+import org.corelink.gpu.CudaObstacle;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
+import org.corelink.gpu.GpuInventory;
+import org.corelink.gpu.GpuInventory.PowerLimits;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSample;
+import org.corelink.gpu.PcieLink;
+import org.corelink.gpu.PcieLink.PcieLinks;
 import org.corelink.gpu.ThrottleReason;
 import org.corelink.node.Detail;
 import org.corelink.node.GossipReading;
@@ -25,6 +30,7 @@ import org.corelink.node.machine.MachineReading;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.MachineReading.Port;
+import org.corelink.node.machine.MountFaults;
 import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.machine.PreviousBoot.End;
 import org.corelink.node.system.SystemReading;
@@ -106,6 +112,18 @@ final class ProblemExamples {
             case RESET_ADVISED -> with(gpu(1).with(GpuMetric.RECOVERY_ACTION, 1));
             case PEERS_ADVISED -> with(gpu(1).with(GpuMetric.RECOVERY_ACTION, 3));
             case LOAD_STUCK -> with(gpu(1).with(GpuMetric.UTILIZATION, 100).with(GpuMetric.STUCK_SECONDS, 60));
+            case FABRIC_DOWN -> with(CudaObstacle.FABRIC.addTo(gpu(1)));
+            case VGPU_UNLICENSED -> with(CudaObstacle.UNLICENSED.addTo(gpu(1)));
+            case NOT_ATTESTED -> with(CudaObstacle.CONFIDENTIAL.addTo(gpu(1)));
+            case MIG_EMPTY -> with(CudaObstacle.NO_MIG_INSTANCE.addTo(gpu(1)));
+            case COMPUTE_PROHIBITED -> with(CudaObstacle.PROHIBITED.addTo(gpu(1)));
+            case VGPU_HOST -> with(CudaObstacle.VGPU_HOST.addTo(gpu(1)));
+            case NVLINK_DOWN -> with(linked().with(GpuMetric.EXPECTED_NVLINKS, 18));
+            case PCIE_NARROW -> with(linked().with(GpuMetric.EXPECTED_LANES, 16));
+            case DISK_READ_ONLY ->
+                with(MachineReading.UNKNOWN.with(new MountFaults(List.of("/data"), List.of(), List.of())));
+            case MOUNT_MISSING ->
+                with(MachineReading.UNKNOWN.with(new MountFaults(List.of(), List.of("/data"), List.of("/home"))));
             case MIG_DENIED -> with(GpuCondition.MIG_DENIED);
             case HIDDEN_PROGRAMS -> with(gpu(1).with(GpuMetric.UNLISTED_PROCESSES, 2));
             case FILE_SYSTEM_HANGS ->
@@ -127,6 +145,18 @@ final class ProblemExamples {
 
     private static NodeView with(MachineReading machine) {
         return telling(WELL.state().host().system().with(machine));
+    }
+
+    /** A GPU with four PCIe lanes, and no active NVLink. */
+    private static Gpu linked() {
+        Gpu gpu = gpu(1);
+        GpuInventory old = gpu.inventory();
+        PcieLinks pcie = new PcieLinks(new PcieLink(4, 4), PcieLink.UNKNOWN, PcieLink.UNKNOWN, new PcieLink(4, 16));
+        return new Gpu(
+                new GpuInventory(
+                        1, gpu.model(), old.identity(), null, PowerLimits.UNKNOWN, pcie, old.mig(), null, List.of()),
+                gpu.reading(),
+                gpu.condition());
     }
 
     private static NodeView rebooted(End end, String evidence) {

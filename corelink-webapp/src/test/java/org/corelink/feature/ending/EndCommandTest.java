@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EndCommandTest {
     private static final ProcessLine OF_ANNA =
-            new ProcessLine("4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", null, null);
+            new ProcessLine("4711", "compute", true, "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", null, null);
 
     @Test
     void ownProcessHasACommand() {
@@ -32,7 +32,7 @@ class EndCommandTest {
     @Test
     void guessedOwnerGetsNoCommand() {
         ProcessLine guessed = new ProcessLine(
-                "4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", null, Evidence.REMOTE_GUESS);
+                "4711", "compute", true, "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", null, Evidence.REMOTE_GUESS);
         assertThat(new EndCommand("anna").of(guessed, "ws7")).isEmpty();
     }
 }

@@ -15,7 +15,8 @@ class EndFormTest {
     private static final long FIRST_PERSON = 1_000;
 
     private static ProcessLine process(RunningProcess running, Evidence evidence) {
-        return new ProcessLine("4711", "compute", "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", running, evidence);
+        return new ProcessLine(
+                "4711", "compute", true, "1 GiB", "anna", 120L, "train.py", "n/a", "n/a", running, evidence);
     }
 
     private static Verdict judge(ProcessLine process, String user, boolean admin) {

@@ -81,8 +81,17 @@ class UsageLogTest {
     }
 
     @Test
-    void drawingIsNoUsageAndAnUnknownUserIsNotNamed() {
-        run(60, Set.of(0), gpu(0, 50, GpuProcess.Type.GRAPHICS, null, "anna"), gpu(1, 50, new String[] {null}));
+    void aDesktopIsNoUsageAndAnUnknownUserIsNotNamed() {
+        GpuProcess editor = new GpuProcess(
+                7,
+                GpuProcess.Type.COMPUTE_AND_GRAPHICS,
+                60,
+                GpuProcess.Owner.ofProgram("anna", "gnome-text-editor", null));
+        run(
+                60,
+                Set.of(0),
+                gpu(0, 50).with(new GpuReading(Map.of(GpuMetric.UTILIZATION, 50), null, List.of(editor))),
+                gpu(1, 50, new String[] {null}));
         assertThat(usage()).isEmpty();
     }
 

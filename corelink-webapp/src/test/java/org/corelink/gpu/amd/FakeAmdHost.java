@@ -44,7 +44,8 @@ final class FakeAmdHost {
     /** @param seesAll whether CoreLink runs in the process namespace of the host */
     AmdGpuSource open(boolean seesAll) {
         GpuSurroundings host = GpuSurroundings.of(
-                new SysfsPcie(pci.devices(), "amdgpu"), pid -> GpuProcess.Owner.ofProgram("lisa", "p" + pid, null));
+                new SysfsPcie(pci.devices(), "amdgpu"),
+                pid -> GpuProcess.Owner.ofProgram("lisa", pid == 1_200 ? "Xorg" : "p" + pid, null));
         GpuSurroundings surroundings = new GpuSurroundings(
                 host.pcie(), host.owners(), seesAll, host.cards(), host.isReleased(), host.hadMemoryError());
         return new AmdGpuSource(

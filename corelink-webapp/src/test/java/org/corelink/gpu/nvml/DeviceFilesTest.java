@@ -48,7 +48,10 @@ class DeviceFilesTest {
         device("nvidia0");
         FakeNvml nvml = FakeNvml.in(folder.resolve("nvml")).show(FakeNode.dataCentre(1));
         NvmlGpuSource source = new NvmlGpuSource(
-                NvmlLibrary.load(nvml.library()).orElseThrow(), GpuSurroundings.unknown(), folder.resolve("dev"));
+                NvmlLibrary.load(nvml.library()).orElseThrow(),
+                GpuSurroundings.unknown(),
+                folder.resolve("dev"),
+                false);
         for (int i = 0; i < 2 * NvmlGpuSource.SAMPLES_PER_OPENING; i++) {
             assertThat(source.sample().gpus()).hasSize(1);
         }

@@ -77,7 +77,13 @@ public final class FakeNvml {
 
     /** A source that reads it. */
     public GpuSource open(GpuSurroundings surroundings) {
-        return switch (NvmlGpuSource.of(List.of(library()), surroundings).open().get()) {
+        return open(surroundings, false);
+    }
+
+    GpuSource open(GpuSurroundings surroundings, boolean withActivity) {
+        return switch (NvmlGpuSource.of(List.of(library()), surroundings, withActivity)
+                .open()
+                .get()) {
             case Opening.Ready ready -> ready.source();
             case Opening.Missing missing -> throw new AssertionError(missing.reason());
         };

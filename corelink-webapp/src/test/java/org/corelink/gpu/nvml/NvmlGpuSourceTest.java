@@ -23,6 +23,7 @@ import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.GpuSource;
 import org.corelink.gpu.GpuSurroundings;
+import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsPrograms;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,7 +54,7 @@ class NvmlGpuSourceTest {
 
     @Test
     void aNodeWithoutTheLibrarySaysSo() {
-        assertThat(NvmlGpuSource.of(List.of(Path.of("libnvidia-ml-absent.so.1")), NOTHING_ELSE)
+        assertThat(NvmlGpuSource.of(List.of(Path.of("libnvidia-ml-absent.so.1")), NOTHING_ELSE, false)
                         .open()
                         .get())
                 .isEqualTo(new Opening.Missing("libnvidia-ml.so.1 can't be loaded"));
@@ -62,12 +63,13 @@ class NvmlGpuSourceTest {
     @Test
     void aFileThatIsNoLibraryIsNotLoaded() throws IOException {
         Path text = Files.writeString(folder.resolve("text.so"), "not a library");
-        assertThat(NvmlGpuSource.of(List.of(text), NOTHING_ELSE).open().get()).isInstanceOf(Opening.Missing.class);
+        assertThat(NvmlGpuSource.of(List.of(text), NOTHING_ELSE, false).open().get())
+                .isInstanceOf(Opening.Missing.class);
     }
 
     @Test
     void aLibraryThatIsAnotherOneIsNotUsed() {
-        assertThat(NvmlGpuSource.of(List.of(Path.of("libc.so.6")), NOTHING_ELSE)
+        assertThat(NvmlGpuSource.of(List.of(Path.of("libc.so.6")), NOTHING_ELSE, false)
                         .open()
                         .get())
                 .isInstanceOf(Opening.Missing.class);
@@ -118,6 +120,37 @@ class NvmlGpuSourceTest {
         nvml.show(FakeNode.dataCentre(2));
         assertThat(eventually(source, sample -> sample.gpus().size() == 2, NvmlGpuSource.SAMPLES_PER_OPENING))
                 .isTrue();
+    }
+
+    @Test
+    void freeMemoryLeavesOutWhatTheDriverReserves() throws IOException {
+        nvml.show(node.set(0, "memory.total", 49_152L << 20)
+                .set(0, "memory.reserved", 500L << 20)
+                .set(0, "memory.used", 1L << 20));
+        assertThat(open().sample().gpus().getFirst().reading().memoryFreeMiB()).isEqualTo(48_651);
+    }
+
+    @Test
+    void activityIsOptInAndItsErrorsAreNoFault() throws IOException {
+        node.set(0, "gpm", 1).set(0, "gpm.2", 87.6).set(0, "gpm.5", 41.2).set(0, "gpm.10", "!999");
+        nvml.show(node.set(1, "gpm", "!999").set(2, "gpm", 0).set(2, "gpm.2", 50));
+        assertThat(open().sample().gpus().getFirst().reading().value(GpuMetric.SM_ACTIVITY))
+                .isNull();
+        GpuSource source = nvml.open(NOTHING_ELSE, true);
+        // The stand-in fails after a few samples that aren't freed.
+        for (int percent = 1; percent <= 5; percent++) {
+            int expected = percent;
+            nvml.show(node.set(0, "gpm.5", percent + 0.2));
+            Eventually.eventually(
+                    () -> assertThat(source.sample().gpus().getFirst().reading().value(GpuMetric.TENSOR_ACTIVITY))
+                            .isEqualTo(expected));
+        }
+        List<Gpu> gpus = source.sample().gpus();
+        assertThat(gpus)
+                .extracting(gpu -> gpu.reading().value(GpuMetric.SM_ACTIVITY))
+                .containsExactly(88, null, null);
+        assertThat(gpus)
+                .allMatch(gpu -> gpu.condition().isWorking() && gpu.reading().value(GpuMetric.DRAM_ACTIVITY) == null);
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NeedsPrograms("gcc")
 class RecordedNvmlTest {
     @ParameterizedTest
-    @ValueSource(strings = {"11.4", "13.2-topology", "13.3"})
+    @ValueSource(strings = {"11.4", "13.2-additions", "13.3"})
     void functionsTakeTheirArguments(String release) throws IOException {
         RecordedLibrary library = RecordedLibrary.of(release);
         for (NvmlCall call : NvmlCall.values()) {
@@ -40,10 +40,17 @@ class RecordedNvmlTest {
     @Test
     void theNewestDriverHasAllFunctions() throws IOException {
         RecordedLibrary library = RecordedLibrary.of("13.3");
-        // The topology functions were recorded separately, from the header of CUDA 13.2.
-        library.functions().putAll(RecordedLibrary.of("13.2-topology").functions());
+        // Some functions were recorded separately, from the header of CUDA 13.2.
+        library.functions().putAll(RecordedLibrary.of("13.2-additions").functions());
         assertThat(NvmlCall.values())
                 .allMatch(call -> library.functions().containsKey(call.names().getFirst()));
+    }
+
+    @Test
+    void theStandInHasTheStructuresOfTheHeader(@TempDir Path folder) throws IOException {
+        assertThat(FakeNvml.ofRelease(RecordedLibrary.of("13.2-additions"), folder)
+                        .library())
+                .exists();
     }
 
     /** The older structure counts what the driver keeps for itself as used. */

@@ -43,7 +43,7 @@ class HostMachineTest {
 
     @Test
     void localDisksAreListedOnceAndImagesAreNot() {
-        assertThat(FileSystems.disks(Mount.parse(MOUNTS)))
+        assertThat(new FileSystems(folder, Mount.parse(MOUNTS), List.of()).disks())
                 .extracting(Mount::point)
                 .containsExactly("/", "/data sets", "/tank");
     }
@@ -60,7 +60,7 @@ class HostMachineTest {
             95 90 8:49 /etc /host/etc ro - ext4 /dev/sdd1 rw
             damaged - line
             """;
-        assertThat(FileSystems.disks(Mount.parse(mounts)))
+        assertThat(new FileSystems(folder, Mount.parse(mounts), List.of()).disks())
                 .extracting(Mount::point)
                 .containsExactly("/", "/home");
     }
@@ -68,10 +68,10 @@ class HostMachineTest {
     @Test
     @Timeout(60)
     void networkFileSystemHangsOnlyWhileItsServerDoesNotAnswer() throws Exception {
-        Path table = Files.writeString(folder.resolve("mounts"), MOUNTS);
+        write("proc/self/mountinfo", MOUNTS);
         CountDownLatch answer = new CountDownLatch(1);
         CountDownLatch answered = new CountDownLatch(1);
-        Mounts mounts = new Mounts(table, _ -> await(answer, answered), () -> nanos);
+        Mounts mounts = new Mounts(folder, _ -> await(answer, answered), () -> nanos);
         assertThat(mounts.hanging()).isEmpty();
         nanos = Duration.ofSeconds(9).toNanos();
         assertThat(mounts.hanging()).isEmpty();

@@ -129,6 +129,16 @@ public final class DataCentreNode {
         values.put(GpuMetric.MEMORY_UTILIZATION, 43 + index);
         values.put(GpuMetric.SLOWDOWN_TEMPERATURE, 89);
         values.put(GpuMetric.SHUTDOWN_TEMPERATURE, 95);
+        // Only faulty GPUs have these, and activity is opt-in.
+        values.keySet()
+                .removeAll(Set.of(
+                        GpuMetric.CUDA_OBSTACLE,
+                        GpuMetric.EXPECTED_LANES,
+                        GpuMetric.EXPECTED_NVLINKS,
+                        GpuMetric.SM_ACTIVITY,
+                        GpuMetric.TENSOR_ACTIVITY,
+                        GpuMetric.DRAM_ACTIVITY));
+        values.put(GpuMetric.MEMORY_RESERVED, 480);
         values.remove(GpuMetric.XID);
         values.remove(GpuMetric.XID_COUNT);
         values.remove(GpuMetric.RECOVERY_ACTION);

@@ -32,6 +32,7 @@ import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.GpuSample;
 import org.corelink.gpu.PcieLink;
 import org.corelink.gpu.PcieLink.PcieLinks;
+import org.corelink.gpu.ProcessKind;
 import org.corelink.gpu.ThrottleReason;
 import org.corelink.node.GossipReading;
 import org.corelink.node.HostReading;
@@ -50,6 +51,7 @@ import org.corelink.node.machine.MachineReading;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.MachineReading.Port;
+import org.corelink.node.machine.MountFaults;
 import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.machine.WakeReading;
 import org.corelink.node.reservation.Reservation;
@@ -99,7 +101,9 @@ public final class NodeStates extends DomainContextBase {
                 machine.restart(),
                 machine.previousBoot(),
                 machine.traits(),
-                machine.wake());
+                machine.wake(),
+                new MountFaults(
+                        machine.mountFaults().readOnly(), machine.mountFaults().missingDisks(), List.of()));
     }
 
     /** A state of so many GPUs, all of whose values are known: with {@code longest}, each as long as it can be. */
@@ -236,7 +240,8 @@ public final class NodeStates extends DomainContextBase {
                     some(() -> text(64)),
                     isUnknown() ? null : new PreviousBoot(PreviousBoot.End.CRASH, text(PreviousBoot.MAX_TEXT)),
                     Arrays.stream(HostTrait.values()).filter(_ -> !isUnknown()).collect(Collectors.toSet()),
-                    new WakeReading(some(this::hardwareAddress), !isUnknown(), some(this::hardwareAddress)));
+                    new WakeReading(some(this::hardwareAddress), !isUnknown(), some(this::hardwareAddress)),
+                    new MountFaults(some(() -> text(64)), some(() -> text(64)), some(() -> text(64))));
         }
 
         private String hardwareAddress() {
@@ -330,7 +335,8 @@ public final class NodeStates extends DomainContextBase {
                             GpuProcess.Owner.ofProgram(
                                     maybe(() -> text(32)),
                                     maybe(() -> text(32)),
-                                    maybe(() -> between(0, 166_666_666L)))))
+                                    maybe(() -> between(0, 166_666_666L))),
+                            maybe(() -> any(List.of(ProcessKind.values())))))
                     .toList();
         }
 

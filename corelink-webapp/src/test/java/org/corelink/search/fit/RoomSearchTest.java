@@ -133,7 +133,7 @@ class RoomSearchTest {
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"PROCESS", "UNLISTED_LOAD", "UNLISTED_MEMORY", "RECENT_USE", "UNSPECIFIED"})
+            names = {"PROCESS", "DESKTOP", "UNLISTED_LOAD", "UNLISTED_MEMORY", "RECENT_USE", "UNSPECIFIED"})
     void everyOtherReasonRulesAGpuOutAndIsNamed(Reason reason) {
         assertThat(reason(6, node("ws", gpu(24, 1).with(Availability.of(reason, Reason.PROCESS)))))
                 .endsWith("GPU 0: " + reason.describe() + ".");

@@ -69,7 +69,7 @@ final class GpuActivity {
                         .distinct()
                         .allMatch(process -> workers.contains(process.pid())
                                 ? !isServer(process.owner().program())
-                                : process.type() == GpuProcess.Type.GRAPHICS);
+                                : !process.isJob());
     }
 
     private static boolean isServer(@Nullable String program) {

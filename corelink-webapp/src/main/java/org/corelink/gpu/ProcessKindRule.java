@@ -1,0 +1,32 @@
+package org.corelink.gpu;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import org.corelink.shared.EnumWords;
+
+/**
+ * An admin's correction for one program: {@code blender=desktop}.
+ *
+ * @param program as the node page shows it; case doesn't matter
+ */
+public record ProcessKindRule(String program, ProcessKind kind) {
+    /** @throws IllegalArgumentException with the valid form */
+    public static ProcessKindRule parse(String text) {
+        int separator = text.lastIndexOf('=');
+        String program = separator < 0 ? "" : text.substring(0, separator).strip();
+        String word = text.substring(separator + 1).strip();
+        String name = program.isEmpty() ? null : ProgramName.of(List.of(program));
+        return Arrays.stream(ProcessKind.values())
+                .filter(kind -> name != null && kind.name().equalsIgnoreCase(word))
+                .findFirst()
+                .map(kind -> new ProcessKindRule(Objects.requireNonNull(name), kind))
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + text + "' must be PROGRAM=job, PROGRAM=desktop or PROGRAM=service"));
+    }
+
+    @Override
+    public String toString() {
+        return program + "=" + EnumWords.of(kind);
+    }
+}
