@@ -33,8 +33,9 @@ public record Availability(int mask) {
         PROCESS(0, State.BUSY, "in use"),
         JOB(1, State.BUSY, "allocated to a job"),
         RESERVED(2, State.BUSY, "reserved"),
-        FAULT(3, State.UNKNOWN, "not usable because of a fault"),
         UNUSABLE(13, State.UNKNOWN, "not set up to run jobs"),
+        FAULT(3, State.UNKNOWN, "not usable because of a fault"),
+
         DESKTOP(12, State.BUSY, "in use by desktop applications"),
         UNLISTED_LOAD(4, State.BUSY, "in use by an unlisted process"),
         UNLISTED_MEMORY(5, State.BUSY, "memory in use by an unlisted process"),
