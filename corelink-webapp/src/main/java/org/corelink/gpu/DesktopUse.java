@@ -33,7 +33,7 @@ final class DesktopUse {
         Integer watts = reading.powerWatts();
         Integer limit = reading.powerLimitWatts();
         return (state != null && state >= IDLE_PERFORMANCE_STATE)
-                || (watts == null || limit == null
+                || ((watts == null || limit == null)
                         ? percent < MAX_UTILIZATION_WITHOUT_POWER
                         : watts <= MAX_POWER_SHARE * limit);
     }

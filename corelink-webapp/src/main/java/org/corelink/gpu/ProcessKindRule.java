@@ -11,7 +11,7 @@ import org.corelink.shared.EnumWords;
  * @param program as the node page shows it; case doesn't matter
  */
 public record ProcessKindRule(String program, ProcessKind kind) {
-    /** @throws IllegalArgumentException with the valid form */
+    /** Parses a rule, or throws an IllegalArgumentException that names the valid form. */
     public static ProcessKindRule parse(String text) {
         int separator = text.lastIndexOf('=');
         String program = separator < 0 ? "" : text.substring(0, separator).strip();

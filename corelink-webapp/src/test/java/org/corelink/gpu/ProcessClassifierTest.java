@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.corelink.gpu.GpuProcess.Owner;
-import org.corelink.gpu.GpuProcess.Type;
 import org.corelink.linux.LinuxProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +29,8 @@ class ProcessClassifierTest {
     @TempDir
     Path proc;
 
-    private ProcessKind classify(String command, Type type, int mib, String start, String variable, String... rules)
+    private ProcessKind classify(
+            String command, GpuProcess.Type type, int mib, String start, String variable, String... rules)
             throws IOException {
         Path directory = Files.createDirectories(proc.resolve("7"));
         Files.writeString(directory.resolve("stat"), "7 (x) S 1 7 7 0 -1" + " 0".repeat(16) + "\n");
@@ -82,18 +82,25 @@ class ProcessClassifierTest {
         /opt/chrome --type=gpu-process --headless | GRAPHICS            | 200  | service  | ''                       | JOB
         """)
     void whatAProcessIsAndHowItStartedDecide(
-            String command, Type type, int mib, String start, String variable, ProcessKind kind) throws IOException {
+            String command, GpuProcess.Type type, int mib, String start, String variable, ProcessKind kind)
+            throws IOException {
         assertThat(classify(command, type, mib, start, variable)).isEqualTo(kind);
     }
 
     @Test
     void theLastRuleOfTheAdminDecides() throws IOException {
         assertThat(classify(
-                        "/usr/bin/blender", Type.GRAPHICS, 300, "menu", "", "blender=service", " Blender = Desktop"))
+                        "/usr/bin/blender",
+                        GpuProcess.Type.GRAPHICS,
+                        300,
+                        "menu",
+                        "",
+                        "blender=service",
+                        " Blender = Desktop"))
                 .isEqualTo(ProcessKind.DESKTOP);
-        assertThat(classify("/usr/bin/vlc", Type.GRAPHICS, 300, "menu", "", "/usr/bin/vlc=job"))
+        assertThat(classify("/usr/bin/vlc", GpuProcess.Type.GRAPHICS, 300, "menu", "", "/usr/bin/vlc=job"))
                 .isEqualTo(ProcessKind.JOB);
-        assertThat(classify("python wall.py", Type.COMPUTE, 300, "service", "", "wall.py=service"))
+        assertThat(classify("python wall.py", GpuProcess.Type.COMPUTE, 300, "service", "", "wall.py=service"))
                 .isEqualTo(ProcessKind.SERVICE);
     }
 
