@@ -65,7 +65,7 @@ class FormerPackageIT {
     /** Packed with the release scripts of its own commit. */
     private static byte[] formerPackage(Path image, Path directory) throws Exception {
         Path script = Files.copy(
-                BootedHost.SCRIPTS.resolve("package-build"),
+                BootedHost.SCRIPTS.resolve("former-package-build"),
                 FORMER.resolve("corelink-host/src/test/sh/package-build"),
                 StandardCopyOption.REPLACE_EXISTING,
                 StandardCopyOption.COPY_ATTRIBUTES);
