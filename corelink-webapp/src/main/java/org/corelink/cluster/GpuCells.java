@@ -211,7 +211,9 @@ final class GpuCells {
     static Cell since(Row row) {
         Long seconds = row.runningSeconds();
         boolean none = row.gpu() == null
-                || (seconds == null && List.of().equals(row.reading().processes()));
+                || (seconds == null
+                        && row.reading().processes() != null
+                        && row.reading().jobs().findAny().isEmpty());
         return none ? Cell.NONE : Quantity.duration(seconds);
     }
 }

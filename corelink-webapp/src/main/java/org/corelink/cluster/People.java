@@ -125,7 +125,7 @@ public record People(List<Person> people, int nodes, int publishing, List<NodeVi
         private void add(Row row) {
             gpus++;
             boolean isCertain = false;
-            for (GpuProcess process : Objects.requireNonNull(row.reading().processes())) {
+            for (GpuProcess process : row.reading().jobs().toList()) {
                 Integer memory = process.memoryMiB();
                 String user = process.owner().user();
                 boolean isOwn = user != null && name.equals(Pods.account(user));

@@ -35,6 +35,7 @@ import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Availability.State;
+import org.corelink.gpu.CudaObstacle;
 import org.corelink.gpu.FreeGpu;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
@@ -73,6 +74,7 @@ class AvailabilityAgreementTest {
         HIDDEN_MEMORY,
         HIDDEN_LOAD,
         JUST_USED,
+        NO_FABRIC,
         MEMORY_UNREADABLE,
         SOURCE_DOUBTS,
         LOST,
@@ -127,7 +129,7 @@ class AvailabilityAgreementTest {
                 }
                 facts.add(own);
                 now.add(gpu(index, own, random));
-                before.add(now.getLast().with(GpuMetric.UTILIZATION, own.contains(Fact.JUST_USED) ? 80 : 0));
+                before.add(now.getLast().with(GpuMetric.UTILIZATION, own.contains(Fact.JUST_USED) ? 95 : 0));
             }
             name = "seed " + seed + ": " + facts;
             free = indexes(Set::isEmpty);
@@ -221,18 +223,23 @@ class AvailabilityAgreementTest {
             if (!free.isEmpty()) {
                 assertThat(run(free.size())).as("--run, " + name).isEqualTo(free);
             }
-            Set<Fact> curable = Set.of(Fact.LOST, Fact.MEMORY_UNREADABLE, Fact.SOURCE_DOUBTS, Fact.MAINTENANCE);
+            Set<Fact> curable =
+                    Set.of(Fact.LOST, Fact.MEMORY_UNREADABLE, Fact.SOURCE_DOUBTS, Fact.MAINTENANCE, Fact.NO_FABRIC);
             boolean mayRestart = facts.stream()
-                    .allMatch(own -> Set.of(Fact.MAINTENANCE).containsAll(own)
-                            || (own.contains(Fact.LOST) && curable.containsAll(own)));
-            // Without the memory usage, a lost GPU can't show that it is in use.
-            boolean isDecidable = with(Fact.LOST).stream()
+                    .allMatch(own ->
+                            Set.of(Fact.MAINTENANCE).containsAll(own) || (isFaulty(own) && curable.containsAll(own)));
+            // Without the memory usage, a faulty GPU can't show that it is in use.
+            boolean isDecidable = indexes(Case::isFaulty).stream()
                     .noneMatch(gpu -> facts.get(gpu).containsAll(Set.of(Fact.MEMORY_UNREADABLE, Fact.HIDDEN_MEMORY)));
             if (isDecidable) {
                 assertThat(new RestartCheck(json(view), List.of()).use().isEmpty())
                         .as("--may-restart, " + name)
                         .isEqualTo(mayRestart);
             }
+        }
+
+        private static boolean isFaulty(Set<Fact> own) {
+            return own.contains(Fact.LOST) || own.contains(Fact.NO_FABRIC);
         }
 
         void checkOfflineNode() {
@@ -273,9 +280,12 @@ class AvailabilityAgreementTest {
             processes.add(process(GpuProcess.Type.COMPUTE, 2_000));
             usedMiB += 2_000;
         }
+        // A desktop explains a light load.
+        int lightest = processes.isEmpty() ? 5 : 30;
         Map<GpuMetric, Integer> values = new EnumMap<>(GpuMetric.class);
         values.put(
-                GpuMetric.UTILIZATION, facts.contains(Fact.HIDDEN_LOAD) ? 5 + random.nextInt(96) : random.nextInt(5));
+                GpuMetric.UTILIZATION,
+                facts.contains(Fact.HIDDEN_LOAD) ? lightest + random.nextInt(101 - lightest) : random.nextInt(5));
         values.put(GpuMetric.MEMORY_TOTAL, TOTAL_MIB);
         if (!facts.contains(Fact.MEMORY_UNREADABLE)) {
             values.put(GpuMetric.MEMORY_USED, usedMiB);
@@ -285,11 +295,16 @@ class AvailabilityAgreementTest {
                 GpuInventory.of(index, "H100", PcieLink.UNKNOWN),
                 new GpuReading(values, null, isListed ? processes : null),
                 facts.contains(Fact.LOST) ? GpuCondition.ofFault(GpuCondition.LOST) : GpuCondition.WORKING);
+        gpu = facts.contains(Fact.NO_FABRIC) ? CudaObstacle.FABRIC.addTo(gpu) : gpu;
         return facts.contains(Fact.SOURCE_DOUBTS) ? gpu.withFree(false) : gpu;
     }
 
     private static GpuProcess process(GpuProcess.Type type, @Nullable Integer memoryMiB) {
-        return new GpuProcess(7, type, memoryMiB, GpuProcess.Owner.ofProgram("anna", "train.py", 1L));
+        return new GpuProcess(
+                7,
+                type,
+                memoryMiB,
+                GpuProcess.Owner.ofProgram("anna", type == GpuProcess.Type.GRAPHICS ? "Xorg" : "train.py", 1L));
     }
 
     private static NodeView view(NodeState state, MemberState membership) {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuTopology.Path;
+import org.corelink.gpu.ProcessKind;
 import org.corelink.gpu.host.GpuVendor;
 
 /**
@@ -75,7 +76,7 @@ record GpuSelection(List<Gpu> all, Predicate<Gpu> isPreferred, ToIntFunction<Gpu
 
     private static boolean drivesDisplay(Gpu gpu) {
         List<GpuProcess> processes = gpu.reading().processes();
-        return processes != null && !processes.isEmpty();
+        return processes != null && processes.stream().anyMatch(process -> process.kind() == ProcessKind.DESKTOP);
     }
 
     /** Rates sets of some GPUs, which are given as bit masks. */

@@ -172,7 +172,7 @@ record ReservationMessages(
     private String pid(NodeView known, Reservation job) {
         Stream<Long> computing = known.state().gpus().stream()
                 .filter(gpu -> job.gpus().contains(gpu.index()))
-                .flatMap(gpu -> Stream.ofNullable(gpu.reading().processes()).flatMap(List::stream))
+                .flatMap(gpu -> gpu.reading().jobs())
                 .filter(process -> job.user().equals(process.owner().user()))
                 .map(GpuProcess::pid);
         Stream<Long> launched = leases.stream()

@@ -44,6 +44,13 @@ class NodeListTest {
     }
 
     @Test
+    void aBusyGpuWithoutAJobShowsTheReason() {
+        Listing listing = Listings.small(
+                "\"gpuStatus\":\"free\"", "\"gpuStatus\":\"busy\",\"reason\":\"used within the last minute\"");
+        assertThat(inTerminal(listing, 200).get(2)).containsSubsequence("busy", "–", "used within the last minute");
+    }
+
+    @Test
     void wideTerminalHasBarsAndAColumnForAlerts() {
         List<String> lines = inTerminal(Listings.small(), 200);
         assertThat(lines.getFirst()).contains("POWER", "TIME", "ALERT").doesNotContain("FAN", "CLOCK", "PCIE");

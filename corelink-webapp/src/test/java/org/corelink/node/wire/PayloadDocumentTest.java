@@ -55,7 +55,7 @@ class PayloadDocumentTest {
                                 SectionField.SECTIONS),
                         PayloadKind.OPEN.whereItFits(),
                         ProcessFields.ALL,
-                        List.of(MachineFields.HANGING, MetricFields.of(NodeMetric.USERS)))
+                        List.of(MachineFields.HANGING, MachineFields.MISSING_SHARES, MetricFields.of(NodeMetric.USERS)))
                 .flatMap(List::stream)
                 .filter(PayloadDocumentTest::isListed)
                 .toList();

@@ -24,6 +24,7 @@ import org.corelink.gpu.GpuInventory.GpuIdentity;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuReading;
+import org.corelink.gpu.ProcessKind;
 import org.corelink.node.GossipReading;
 import org.corelink.node.NodeSources.NodeSource;
 import org.corelink.node.NodeState;
@@ -214,6 +215,24 @@ class SealedPayloadTest {
         assertThat(new String(said.reading().toByteArray(), UTF_8)).doesNotContain("s3cret", "conda", "0123456789ab");
         assertThat(new String(said.open().toByteArray(), UTF_8))
                 .doesNotContain("alice", "train", "procs", "who", "born", "use", "4711");
+    }
+
+    @Test
+    void theSmallestDesktopProcessesMakeRoomForJobs() {
+        List<GpuProcess> processes = IntStream.rangeClosed(1, 12)
+                .mapToObj(
+                        pid -> new GpuProcess(pid, GpuProcess.Type.COMPUTE_AND_GRAPHICS, pid, GpuProcess.Owner.UNKNOWN)
+                                .with(pid == 1 ? ProcessKind.JOB : ProcessKind.DESKTOP))
+                .toList();
+        GpuReading reading = decoded(
+                        NodeStateCodec.encode(Mode.SEALED, withProcesses(processes), NOW)
+                                .reading(),
+                        SAID.inventory())
+                .gpus()
+                .getFirst()
+                .reading();
+        assertThat(reading.processes()).extracting(GpuProcess::pid).containsExactly(1L, 6L, 7L, 8L, 9L, 10L, 11L, 12L);
+        assertThat(reading.jobs()).extracting(GpuProcess::pid).containsExactly(1L);
     }
 
     @Test
