@@ -45,6 +45,8 @@ class SavedSettingsTest {
             Map.entry("ntp-server", List.of("[fd00::1]:123", "ntp.example.org")),
             Map.entry("login-links", List.of("no", "yes", "auto")),
             Map.entry("people", List.of("no", "yes")),
+            Map.entry("process-kind", List.of("my-sim.py=job", "Blender=desktop", "gpuwatch=service")),
+            Map.entry("gpu-activity", List.of("yes", "no")),
             Map.entry("history-size", List.of("500MB", "0")),
             Map.entry("energy-price", List.of("0.30EUR")),
             Map.entry("hsts", List.of("365", "0")),
