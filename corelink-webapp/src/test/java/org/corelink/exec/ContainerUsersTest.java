@@ -62,7 +62,7 @@ class ContainerUsersTest {
         return new ContainerUsers(
                 (command, _) -> {
                     commands.add(command);
-                    return switch (command.argv().get(1)) {
+                    return switch (command.argv().get(command.argv().contains("--url") ? 3 : 1)) {
                         case "-nu" ->
                             new Ended(command, 0, "user" + command.argv().getLast() + "\n", "");
                         case "image" -> new Ended(command, image.isEmpty() ? 1 : 0, image + "\n", "");

@@ -264,7 +264,13 @@ class BothSourcesTest {
                         GpuMetric.UNLISTED_PROCESSES,
                         GpuMetric.NUMA_NODE,
                         GpuMetric.STUCK_SECONDS,
-                        GpuMetric.ASLEEP);
+                        GpuMetric.ASLEEP,
+                        GpuMetric.CUDA_OBSTACLE,
+                        GpuMetric.EXPECTED_LANES,
+                        GpuMetric.EXPECTED_NVLINKS,
+                        GpuMetric.SM_ACTIVITY,
+                        GpuMetric.TENSOR_ACTIVITY,
+                        GpuMetric.DRAM_ACTIVITY);
         assertThat(gpu.inventory().pcie())
                 .isEqualTo(new PcieLinks(
                         new PcieLink(5, 16), new PcieLink(5, 16), new PcieLink(4, 16), new PcieLink(5, 4)));

@@ -195,7 +195,7 @@ public final class FakeNode {
         Map.of("name", "name", "uuid", "uuid", "serial", "serial", "vbios_version", "vbios", "pci.bus_id", "bus")
                 .forEach((column, key) -> cells.put(column, text(i, key)));
         cells.put("memory.total", mib(i, togetherWith(i, "memory.total", "memory.used")));
-        cells.put("memory.used", mib(i, togetherWith(i, "memory.used", "memory.total")));
+        cells.put("memory.used", mib(i, refusal(i, "memory.total") != null ? "memory.total" : "memory.used"));
         cells.put("memory.reserved", reservedMib(i));
         cells.put("utilization.gpu", text(i, togetherWith(i, "util.gpu", "util.memory")));
         cells.put("utilization.memory", text(i, togetherWith(i, "util.memory", "util.gpu")));

@@ -72,6 +72,8 @@ final class NvmlReadings {
                 GpuMetric.PERFORMANCE_STATE,
                 failed,
                 () -> put(known, GpuMetric.PERFORMANCE_STATE, reader.number(NvmlCall.PERFORMANCE_STATE, device)));
+        put(known, GpuMetric.ENCODER, reader.firstOfTwo(NvmlCall.ENCODER, device));
+        put(known, GpuMetric.DECODER, reader.firstOfTwo(NvmlCall.DECODER, device));
         put(known, GpuMetric.POWER, reader.watts(NvmlCall.POWER, device));
         put(known, GpuMetric.POWER_LIMIT, reader.watts(NvmlCall.POWER_LIMIT, device));
         put(known, GpuMetric.ENERGY, reader.wattHours(NvmlCall.ENERGY, device));
@@ -82,6 +84,7 @@ final class NvmlReadings {
             forget();
         }
         readVital(GpuMetric.TEMPERATURE, failed, () -> known.putAll(temperatures.of(device)));
+        known.putAll(temperatures.limitsOf(device));
         known.putAll(throughput.of(device));
         put(known, GpuMetric.NUMA_NODE, numaNodes.of(device));
         NvmlErrors found = errors.of(device);
@@ -161,8 +164,6 @@ final class NvmlReadings {
             put(known, GpuMetric.UTILIZATION, reader.numberAt(0));
             put(known, GpuMetric.MEMORY_UTILIZATION, reader.numberAt(MEMORY_UTILIZATION_OFFSET));
         }
-        put(known, GpuMetric.ENCODER, reader.firstOfTwo(NvmlCall.ENCODER, device));
-        put(known, GpuMetric.DECODER, reader.firstOfTwo(NvmlCall.DECODER, device));
     }
 
     static void put(Map<GpuMetric, Integer> known, GpuMetric metric, OptionalDouble number) {

@@ -47,12 +47,15 @@ final class NvmlTemperatures {
         }
     }
 
-    /** Those that are known. */
+    /** The core temperature, if it is known. */
     Map<GpuMetric, Integer> of(long device) {
         Map<GpuMetric, Integer> known = new EnumMap<>(GpuMetric.class);
         put(known, GpuMetric.TEMPERATURE, core(device));
-        known.putAll(limits.of(device));
         return known;
+    }
+
+    Map<GpuMetric, Integer> limitsOf(long device) {
+        return limits.of(device);
     }
 
     void forget() {

@@ -72,8 +72,7 @@ class StartupFaultsTest {
     })
     void gpusBehindSwitchesNeedFabricManager(String model, boolean hasSwitch, String process, boolean isUnusable)
             throws IOException {
-        write("proc/1/comm", "systemd\n");
-        write("proc/2/comm", "kthreadd\n");
+        write("proc/1/stat", "1 (systemd) S 0 1 1 0 -1" + " 0".repeat(16) + "\n");
         write("proc/40/comm", process + "\n");
         write(hasSwitch ? "proc/driver/nvidia-nvswitch/devices/0000:c4:00.0/information" : "proc/driver/other", "");
         Gpu gpu = new FabricDaemonCheck(driver(model), ProcessTable.under(root))
