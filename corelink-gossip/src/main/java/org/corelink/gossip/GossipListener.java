@@ -20,4 +20,11 @@ public interface GossipListener {
      * @param text opaque for the library; perhaps invalid
      */
     default void onNote(NodeId from, Payload text) {}
+
+    /**
+     * Another member has sent data with {@link GossipNode#sendTo}.
+     *
+     * @param data opaque for the library; perhaps invalid
+     */
+    default void onDirect(NodeId from, Payload data) {}
 }

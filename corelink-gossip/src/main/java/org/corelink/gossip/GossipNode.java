@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 import org.corelink.gossip.format.Codec;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Note;
 import org.corelink.gossip.format.OpenFormat;
 import org.corelink.gossip.net.Channels;
@@ -26,6 +27,9 @@ import org.corelink.shared.Impure;
 /** One running member of a cluster. Owns its sockets and one thread until closed. */
 @Impure
 public final class GossipNode implements AutoCloseable {
+    /** The limit of {@link #sendTo}. */
+    public static final int MAX_DIRECT_BYTES = Direct.MAX_BYTES;
+
     private final GossipListener listener;
 
     // What the next run starts with. Written while holding the lock of this object.
@@ -149,6 +153,21 @@ public final class GossipNode implements AutoCloseable {
                     "a note must be 1 to " + Note.MAX_BYTES + " bytes, not " + text.length());
         }
         run.agent().send(text);
+        run.thread().wake();
+    }
+
+    /**
+     * Sends data to one live member in a single datagram, which can get lost. Does nothing in the open format. Nodes of earlier releases
+     * reject it, so only send to those whose payload shows that they understand it. See {@link GossipListener#onDirect}.
+     *
+     * @throws IllegalArgumentException if it is empty or longer than {@value #MAX_DIRECT_BYTES} bytes
+     */
+    public void sendTo(NodeId member, Payload data) {
+        if (data.length() == 0 || data.length() > MAX_DIRECT_BYTES) {
+            throw new IllegalArgumentException(
+                    "a direct message must be 1 to " + MAX_DIRECT_BYTES + " bytes, not " + data.length());
+        }
+        run.agent().sendTo(member, data);
         run.thread().wake();
     }
 

@@ -19,5 +19,6 @@ public enum MessageType {
     PULL,
     UPDATE,
     KEY_NOTICE,
-    NOTE
+    NOTE,
+    DIRECT
 }

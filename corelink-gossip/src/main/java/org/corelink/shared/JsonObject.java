@@ -2,6 +2,7 @@ package org.corelink.shared;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -125,6 +126,22 @@ public record JsonObject(Map<String, Object> fields) {
     /** A whole number that must be there. */
     public long requiredNumber(String name) {
         return number(name).orElseThrow(() -> new IllegalArgumentException(name + " is missing"));
+    }
+
+    /** False if it is missing. */
+    public boolean flag(String name) {
+        return value(name, Boolean.class).orElse(false);
+    }
+
+    /** The constant that {@link EnumWords#of} names; {@code otherwise} for a missing one, or one of a later release. */
+    public <E extends Enum<E>> E constant(String name, E otherwise) {
+        String word = text(name).orElse("");
+        return word.isEmpty()
+                ? otherwise
+                : Arrays.stream(otherwise.getDeclaringClass().getEnumConstants())
+                        .filter(each -> EnumWords.of(each).equals(word))
+                        .findFirst()
+                        .orElse(otherwise);
     }
 
     /** An object; without fields if it is missing. */

@@ -20,6 +20,7 @@ import org.corelink.gossip.format.Message.Ack;
 import org.corelink.gossip.format.Message.Beat;
 import org.corelink.gossip.format.Message.BucketDigest;
 import org.corelink.gossip.format.Message.Claim;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Hello;
 import org.corelink.gossip.format.Message.HelloAck;
@@ -91,6 +92,7 @@ public final class BinaryDecoder {
             case BinaryFormat.UPDATE -> update();
             case BinaryFormat.KEY_NOTICE -> new KeyNotice(origin, (int) in.fixed(1));
             case BinaryFormat.NOTE -> note();
+            case BinaryFormat.DIRECT -> direct();
             default -> throw new InvalidBytes(RejectReason.UNKNOWN_TYPE);
         };
     }
@@ -127,6 +129,12 @@ public final class BinaryDecoder {
         Payload text = in.rest();
         Reader.require(text.length() > 0 && text.length() <= Note.MAX_BYTES, RejectReason.INVALID_FIELD);
         return new Note(origin, text);
+    }
+
+    private Direct direct() {
+        Payload data = in.rest();
+        Reader.require(data.length() > 0 && data.length() <= Direct.MAX_BYTES, RejectReason.INVALID_FIELD);
+        return new Direct(origin, data);
     }
 
     private Claim accusation() {

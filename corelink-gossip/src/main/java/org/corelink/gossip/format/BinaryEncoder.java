@@ -14,6 +14,7 @@ import org.corelink.gossip.format.Message.BucketDigest;
 import org.corelink.gossip.format.Message.Claim;
 import org.corelink.gossip.format.Message.DigestRequest;
 import org.corelink.gossip.format.Message.DigestResponse;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Hello;
 import org.corelink.gossip.format.Message.HelloAck;
@@ -69,6 +70,11 @@ public final class BinaryEncoder {
                 int length = note.text().length();
                 Writer.require(length > 0 && length <= Note.MAX_BYTES, "a note of " + length + " B");
                 type(BinaryFormat.NOTE, out).payload(note.text());
+            }
+            case Direct direct -> {
+                int length = direct.data().length();
+                Writer.require(length > 0 && length <= Direct.MAX_BYTES, "a direct message of " + length + " B");
+                type(BinaryFormat.DIRECT, out).payload(direct.data());
             }
             case DigestRequest _, DigestResponse _ ->
                 throw new IllegalArgumentException("only the unencrypted format supports this message");

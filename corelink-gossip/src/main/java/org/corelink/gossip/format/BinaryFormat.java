@@ -7,6 +7,7 @@ import org.corelink.gossip.format.Message.Ack;
 import org.corelink.gossip.format.Message.Beat;
 import org.corelink.gossip.format.Message.BucketDigest;
 import org.corelink.gossip.format.Message.Claim;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Hello;
 import org.corelink.gossip.format.Message.HelloAck;
@@ -75,6 +76,9 @@ public final class BinaryFormat {
 
     /** Type of {@link Note}: text to the end. */
     public static final int NOTE = 16;
+
+    /** Type of {@link Direct}: data to the end. */
+    public static final int DIRECT = 17;
 
     /** Bit of the type byte of a message with a {@link Heartbeat}: it has a {@link Hearing}, before the reading. */
     public static final int WITH_HEARING = 0x80;

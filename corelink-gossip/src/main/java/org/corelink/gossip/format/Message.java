@@ -39,6 +39,7 @@ public sealed interface Message {
             case Update _ -> MessageType.UPDATE;
             case KeyNotice _ -> MessageType.KEY_NOTICE;
             case Note _ -> MessageType.NOTE;
+            case Direct _ -> MessageType.DIRECT;
         };
     }
 
@@ -268,5 +269,15 @@ public sealed interface Message {
     record Note(Origin origin, Payload text) implements Message {
         /** With the short header, the datagram has at most 200 B. */
         public static final int MAX_BYTES = 173;
+    }
+
+    /**
+     * Data of the application for one member. Sealed format only; unicast once.
+     *
+     * @param data opaque, 1 to {@link #MAX_BYTES} bytes
+     */
+    record Direct(Origin origin, Payload data) implements Message {
+        /** With the long header, the datagram has less than 1,400 B. */
+        public static final int MAX_BYTES = 1_300;
     }
 }

@@ -13,6 +13,7 @@ import org.corelink.gossip.format.Message.BucketDigest;
 import org.corelink.gossip.format.Message.Claim;
 import org.corelink.gossip.format.Message.DigestRequest;
 import org.corelink.gossip.format.Message.DigestResponse;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Hello;
 import org.corelink.gossip.format.Message.HelloAck;
@@ -103,7 +104,8 @@ public final class OpenEncoder {
                     Pull _,
                     Update _,
                     KeyNotice _,
-                    Note _ -> throw new IllegalArgumentException("only the encrypted format supports " + message);
+                    Note _,
+                    Direct _ -> throw new IllegalArgumentException("only the encrypted format supports " + message);
         }
     }
 

@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -58,6 +59,7 @@ public final class GossipAgent {
     private final AtomicReference<@Nullable Request> requested = new AtomicReference<>();
     private final AtomicReference<@Nullable List<Inet4Address>> requestedPeers = new AtomicReference<>();
     private final Queue<Payload> notes = new ConcurrentLinkedQueue<>();
+    private final Queue<Map.Entry<NodeId, Payload>> directMessages = new ConcurrentLinkedQueue<>();
     private final Object modeLock = new Object();
 
     /** Guarded by {@link #modeLock}, which keeps requests for modes and keys in order. */
@@ -95,14 +97,8 @@ public final class GossipAgent {
         this.nextMissedNanos = regularNanos;
         this.counters = new Counters(config.name());
         this.outbox = new Outbox(transport, counters);
-        this.inbox = new Inbox(
-                config.payloadCheck(),
-                channels,
-                transport,
-                counters,
-                this::perform,
-                note -> listener.onNote(note.origin().node(), note.text()),
-                regularNanos);
+        this.inbox =
+                new Inbox(config.payloadCheck(), channels, transport, counters, this::perform, listener, regularNanos);
         this.keys = new KeyRotation(config.keyring());
         this.view = MembershipView.empty(self, config.name());
         this.status = transport.status();
@@ -189,6 +185,9 @@ public final class GossipAgent {
         for (Payload note = notes.poll(); note != null; note = notes.poll()) {
             sendNow(note, nanos);
         }
+        for (var next = directMessages.poll(); next != null; next = directMessages.poll()) {
+            sendNow(next.getKey(), next.getValue());
+        }
         List<Inet4Address> peers = requestedPeers.getAndSet(null);
         if (peers != null) {
             channels.all().forEach(channel -> channel.membership().use(peers));
@@ -203,6 +202,13 @@ public final class GossipAgent {
         Channel sealed = channels.of(Format.SEALED);
         if (sealed != null) {
             sealed.membership().note(note, nanos).forEach(outbound -> outbox.send(sealed, outbound));
+        }
+    }
+
+    private void sendNow(NodeId member, Payload data) {
+        Channel sealed = channels.of(Format.SEALED);
+        if (sealed != null) {
+            sealed.membership().direct(member, data).forEach(outbound -> outbox.send(sealed, outbound));
         }
     }
 
@@ -372,6 +378,11 @@ public final class GossipAgent {
     /** Sends a short text in the next turn. Any thread. */
     public void send(Payload note) {
         notes.add(note);
+    }
+
+    /** Sends a direct message in the next turn. Any thread. */
+    public void sendTo(NodeId member, Payload data) {
+        directMessages.add(Map.entry(member, data));
     }
 
     /**

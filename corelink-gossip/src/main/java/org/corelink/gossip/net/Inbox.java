@@ -3,13 +3,14 @@ package org.corelink.gossip.net;
 import java.net.InetAddress;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.corelink.gossip.Format;
+import org.corelink.gossip.GossipListener;
 import org.corelink.gossip.PayloadCheck;
 import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.format.Codec.Decoding;
 import org.corelink.gossip.format.Message;
 import org.corelink.gossip.format.Message.DigestResponse;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Hello;
 import org.corelink.gossip.format.Message.HelloAck;
@@ -35,7 +36,7 @@ final class Inbox {
     private final Transport transport;
     private final Counters counters;
     private final BiConsumer<Channel, Step> perform;
-    private final Consumer<Note> notes;
+    private final GossipListener listener;
     private final SourceShares shares = new SourceShares();
     private final Inflow inflow;
 
@@ -43,7 +44,7 @@ final class Inbox {
      * An empty inbox.
      *
      * @param perform handles the consequences of a message
-     * @param notes gets the notes of other members
+     * @param listener gets the notes and direct messages of other members
      */
     Inbox(
             PayloadCheck payloadCheck,
@@ -51,14 +52,14 @@ final class Inbox {
             Transport transport,
             Counters counters,
             BiConsumer<Channel, Step> perform,
-            Consumer<Note> notes,
+            GossipListener listener,
             long nanos) {
         this.payloadCheck = payloadCheck;
         this.channels = channels;
         this.transport = transport;
         this.counters = counters;
         this.perform = perform;
-        this.notes = notes;
+        this.listener = listener;
         this.inflow = new Inflow(nanos);
     }
 
@@ -156,7 +157,9 @@ final class Inbox {
             if (message instanceof Update update) {
                 update.relayed().forEach(relayed -> handleRelayed(relayed, channel, now));
             } else if (message instanceof Note note) {
-                notes.accept(note);
+                listener.onNote(note.origin().node(), note.text());
+            } else if (message instanceof Direct direct) {
+                listener.onDirect(direct.origin().node(), direct.data());
             }
         }
         return reception.verdict();

@@ -27,6 +27,7 @@ import org.corelink.gossip.format.Message.BucketDigest;
 import org.corelink.gossip.format.Message.Claim;
 import org.corelink.gossip.format.Message.DigestRequest;
 import org.corelink.gossip.format.Message.DigestResponse;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Hello;
 import org.corelink.gossip.format.Message.HelloAck;
@@ -202,7 +203,7 @@ public final class Membership {
             case Leave leave -> onLeave(leave, now);
             case BucketDigest digest -> antiEntropy.onBucketDigest(digest, from);
             case Pull pull -> antiEntropy.onPull(pull, from);
-            case Update _, Note _ -> Reception.of(Verdict.ACCEPTED); // The caller uses their content.
+            case Update _, Note _, Direct _ -> Reception.of(Verdict.ACCEPTED); // The caller uses their content.
             case Inventory inventory -> onInventory(inventory);
             case InventoryRequest _ -> onInventoryRequest(from, now);
             case KeyNotice notice ->
@@ -373,6 +374,14 @@ public final class Membership {
     public List<Outbound> note(Payload text, long nanos) {
         return reachability.withCopies(
                 List.of(new Outbound.Multicast(new Note(origin(), text))), local.awakeNanos(nanos));
+    }
+
+    /** Sends data of the application to a live member now. */
+    public List<Outbound> direct(NodeId to, Payload data) {
+        MemberRecord member = table.get(to);
+        return member == null || !member.isAlive()
+                ? List.of()
+                : List.of(new Outbound.Unicast(new Direct(origin(), data), member.speaksFrom()));
     }
 
     /** Replaces the addresses of nodes that multicast may not reach. */

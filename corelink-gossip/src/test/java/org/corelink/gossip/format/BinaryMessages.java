@@ -1,5 +1,6 @@
 package org.corelink.gossip.format;
 
+import org.corelink.gossip.format.Message.Direct;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -80,7 +81,7 @@ public final class BinaryMessages {
                         .ofMaxSize(6)
                         .map(relayed -> new Update(origin, relayed)),
                 Arbitraries.integers().between(0, GroupKey.EPOCHS - 1).map(epoch -> new KeyNotice(origin, epoch)),
-                payloads(1, Note.MAX_BYTES).map(text -> new Note(origin, text)));
+                payloads(1, Note.MAX_BYTES).map(text -> new Note(origin, text)), payloads(1, Direct.MAX_BYTES).map(data -> new Direct(origin, data)));
     }
 
     private Arbitrary<Heartbeat> heartbeats() {

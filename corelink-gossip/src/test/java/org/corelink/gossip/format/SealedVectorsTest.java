@@ -1,5 +1,6 @@
 package org.corelink.gossip.format;
 
+import org.corelink.gossip.format.Message.Direct;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -144,6 +145,7 @@ class SealedVectorsTest {
         messages.put("update", new Update(origin, List.of(new Update.Relayed(address(), heartbeat.reading()))));
         messages.put("key-notice", new KeyNotice(origin, 8));
         messages.put("note", new Note(origin, heartbeat.reading()));
+messages.put("direct", new Direct(origin, heartbeat.reading()));
         return messages;
     }
 

@@ -52,7 +52,7 @@ final class Lan {
         this.firstKeys = firstKeys;
     }
 
-    /** A note that has arrived. */
+    /** A note or direct message that has arrived. */
     record Received(NodeId from, Payload text) {}
 
     /** One agent of the network. */
@@ -62,7 +62,8 @@ final class Lan {
         final RecordingTransport transport = new RecordingTransport();
         final List<MembershipEvent> events = new ArrayList<>();
         final List<Received> notes = new ArrayList<>();
-        final GossipAgent agent;
+        final List<Received> direct = new ArrayList<>();
+final GossipAgent agent;
 
         private Node(GossipConfig config, Identity identity, InetAddress address) {
             this.identity = identity;
@@ -100,6 +101,11 @@ final class Lan {
                 public void onNote(NodeId from, Payload text) {
                     notes.add(new Received(from, text));
                 }
+
+@Override
+public void onDirect(NodeId from, Payload data) {
+direct.add(new Received(from, data));
+}
             };
         }
 

@@ -1,5 +1,6 @@
 package org.corelink.gossip.released;
 
+import org.corelink.gossip.format.Message.Direct;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 import org.corelink.gossip.Hearing;
@@ -57,6 +58,7 @@ final class MessageText {
             case Update update -> text(update);
             case KeyNotice notice -> "epoch=" + notice.epoch();
             case Note note -> "text=" + hex(note.text());
+case Direct direct -> "data=" + hex(direct.data());
         };
     }
 
