@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Installs and unpacks what the tests and benchmarks need beside a JDK and Maven. To be sourced, after prerequisites.sh.
 
-readonly GUEST_PACKAGES="user-mode-linux systemd-sysv udev dbus dbus-user-session openssh-server sudo curl procps iproute2 python3-minimal gcc libc6-dev"
+readonly GUEST_PACKAGES="linux-image-cloud-amd64 tiny-initramfs systemd-sysv udev dbus dbus-user-session openssh-server sudo curl procps iproute2 python3-minimal gcc libc6-dev"
 
 # What the system tests need.
 need_test_tools() {
@@ -82,7 +82,7 @@ prepare() {
         debian) need_debian "$ROOT/target/debian-base.tar" stable libpam-modules ;;
         docker) need_command docker.io docker && need_command docker.io dockerd && prepare debian ;;
         firefox) need_packages firefox-esr python3 ;;
-        guest) need_packages e2fsprogs openssh-client && need_debian "$ROOT/target/guest.tar" bookworm "$GUEST_PACKAGES" ;;
+        guest) need_packages e2fsprogs openssh-client qemu-system-x86 python3-aiosmtpd && need_debian "$ROOT/target/guest.tar" bookworm "$GUEST_PACKAGES" ;;
         image-tools) need_packages podman skopeo docker-compose qemu-user-static ;;
         release) is_current "$ROOT/target/release" || release "$ROOT" ;;
         scanners) need_packages testssl.sh wapiti ;;

@@ -47,7 +47,7 @@ async function load(isByUser) {
     await released();
     if (url !== location.href || isOutdated(question)) return;
     markSorted(page);
-    for (const id of ['tabs', 'fault', 'part']) change(document.getElementById(id), page.getElementById(id), question);
+    for (const id of ['tabs', 'periods', 'fault', 'part']) change(document.getElementById(id), page.getElementById(id), question);
     showCells();
     loadedAt = performance.now();
   } catch {
@@ -93,7 +93,7 @@ box.form.addEventListener('submit', (event) => {
 });
 // A link that is clicked before the search results arrive keeps what was typed.
 section.addEventListener('click', ({ target }) => {
-  const link = target.closest('#tabs a, .sort, .pager a');
+  const link = target.closest('#tabs a, #periods a, .sort, .pager a');
   if (link) link.href = withSearch(link.href);
 });
 document.addEventListener('keydown', (event) => {

@@ -27,6 +27,15 @@ final class GpuHost implements AutoCloseable {
      */
     GpuHost(Path folder, int gpus) throws IOException, InterruptedException {
         this.folder = folder;
+        idleGpus = installDriver(folder, gpus);
+        network = new ProcessBuilder("unshare", "--net", "sh", "-c", "ip link set lo up && echo ready && exec cat")
+                .start();
+        assertThat(network.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
+        startConsole();
+    }
+
+    /** Puts the stand-in driver into a directory for {@code LD_LIBRARY_PATH}, and returns the description of its idle GPUs. */
+    static String installDriver(Path folder, int gpus) throws IOException, InterruptedException {
         Path source = Path.of(System.getProperty("corelink.sources"), "corelink-webapp/src/test/resources/fake/nvml.c");
         assertThat(Shell.run("gcc", "-shared", "-fPIC", "-o", folder + "/libnvidia-ml.so.1", source.toString(), "-ldl"))
                 .endsWith("0");
@@ -39,12 +48,8 @@ final class GpuHost implements AutoCloseable {
             machine.append("%1$d.bus 00000000:1%1$X:00.0\n%1$d.nvlink.0 1\n%1$d.nvlink.0.remote 00000000:1%2$X:00.0\n"
                     .formatted(gpu, gpu ^ 1));
         }
-        idleGpus = machine.toString();
-        Files.writeString(folder.resolve("machine"), idleGpus);
-        network = new ProcessBuilder("unshare", "--net", "sh", "-c", "ip link set lo up && echo ready && exec cat")
-                .start();
-        assertThat(network.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("ready");
-        startConsole();
+        Files.writeString(folder.resolve("machine"), machine);
+        return machine.toString();
     }
 
     /** Returns when the console answers commands. */

@@ -10,10 +10,7 @@ import java.util.Set;
 final class FeatureUse {
     /** Pairs such as {@code "usage job"}: the first uses the second. */
     private static final Set<String> LISTED = Set.of(
-            "alert job",
             "alert usage",
-            "ending job",
-            "find job",
             "find manual",
             "job reservation",
             "nodes manager",

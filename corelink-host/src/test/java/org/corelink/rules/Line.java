@@ -35,6 +35,7 @@ final class Line {
             "cluster",
             "search",
             "history",
+            "job",
             "auth",
             "local",
             "live",

@@ -2,11 +2,15 @@ package org.corelink.api;
 
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import org.corelink.api.ClusterMetrics.Families;
 import org.corelink.exec.Pods;
@@ -17,7 +21,7 @@ import org.corelink.node.usage.JobLoad;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The CPU, RAM and I/O of a node's jobs. A job is labeled with its user, its program and its first GPU, so a restart continues the same
+ * The GPU use, CPU, RAM and I/O of a node's jobs. A job is labeled with its user, its program and its first GPU, so a restart continues the same
  * series. Jobs with equal labels are combined.
  */
 final class JobMetrics {
@@ -60,19 +64,15 @@ final class JobMetrics {
         /** The sum, or the mean of ratios; null if a part is unknown. */
         @Nullable
         Double of(List<JobLoad> jobs) {
-            double sum = 0;
-            for (JobLoad job : jobs) {
-                Number part = value.apply(job);
-                if (part == null) {
-                    return null;
-                }
-                sum += part.doubleValue();
-            }
-            return name.endsWith("_ratio") ? sum / jobs.size() / (1 / factor) : sum * factor;
+            Double sum = sum(jobs, value);
+            return sum == null
+                    ? null
+                    : (Double) (name.endsWith("_ratio") ? sum / jobs.size() / (1 / factor) : sum * factor);
         }
     }
 
     static void add(Families families, Labels node, NodeState state) {
+        addGpuUse(families, node, state);
         Map<Labels, List<JobLoad>> series = new LinkedHashMap<>();
         for (JobLoad job : JobLoad.of(state)) {
             labels(state, job)
@@ -83,17 +83,66 @@ final class JobMetrics {
                 metric -> families.gauge("corelink_job_" + metric.name(), metric.help(), labels, metric.of(jobs))));
     }
 
+    /** A job's GPUs and its processes on them. */
+    private record GpuUse(Set<Gpu> gpus, List<GpuProcess> processes) {}
+
+    private static void addGpuUse(Families families, Labels node, NodeState state) {
+        Map<List<Object>, Labels> jobs = new HashMap<>();
+        Map<Labels, GpuUse> series = new LinkedHashMap<>();
+        state.gpus()
+                .forEach(gpu -> gpu.reading()
+                        .jobs()
+                        .forEach(process -> labels(gpu, process).ifPresent(first -> {
+                            GpuProcess.Owner owner = process.owner();
+                            Labels labels = jobs.computeIfAbsent(
+                                    List.of(
+                                            Objects.requireNonNull(owner.user()),
+                                            Objects.requireNonNullElse(owner.run(), -process.pid())),
+                                    _ -> first);
+                            GpuUse use = series.computeIfAbsent(
+                                    node.merge(labels), _ -> new GpuUse(new HashSet<>(), new ArrayList<>()));
+                            use.gpus.add(gpu);
+                            use.processes.add(process);
+                        })));
+        series.forEach((labels, use) -> {
+            Double memory = sum(use.processes, GpuProcess::memoryMiB);
+            Double percent = sum(use.gpus, gpu -> gpu.reading().utilizationPercent());
+            families.gauge(
+                    "corelink_job_gpu_memory_bytes",
+                    "GPU memory that the job's processes hold",
+                    labels,
+                    memory == null ? null : (Double) (memory * BYTES_PER_MIB));
+            families.gauge(
+                    "corelink_job_gpu_utilization_ratio",
+                    "Mean utilization of the job's GPUs, including other jobs that share them",
+                    labels,
+                    percent == null ? null : (Double) (percent / use.gpus.size() / 100));
+        });
+    }
+
+    /** Null if a part is unknown. */
+    private static <T> @Nullable Double sum(Collection<T> parts, Function<T, @Nullable Number> value) {
+        List<Number> known = parts.stream().map(value).filter(Objects::nonNull).toList();
+        return known.size() < parts.size()
+                ? null
+                : (Double) known.stream().mapToDouble(Number::doubleValue).sum();
+    }
+
+    private static Optional<Labels> labels(Gpu gpu, GpuProcess process) {
+        String user = process.owner().user();
+        String program = process.owner().program();
+        return user == null || program == null
+                ? Optional.empty()
+                : Optional.of(Labels.of(
+                        "gpu", Integer.toString(gpu.index()), "user", Pods.account(user), "program", program));
+    }
+
     private static Optional<Labels> labels(NodeState state, JobLoad job) {
-        for (Gpu gpu : state.gpus()) {
-            for (GpuProcess process : Objects.requireNonNullElse(gpu.reading().processes(), List.<GpuProcess>of())) {
-                String user = process.owner().user();
-                String program = process.owner().program();
-                if (process.pid() == job.worker() && user != null && program != null) {
-                    return Optional.of(Labels.of(
-                            "gpu", Integer.toString(gpu.index()), "user", Pods.account(user), "program", program));
-                }
-            }
-        }
-        return Optional.empty();
+        return state.gpus().stream()
+                .flatMap(gpu -> gpu.reading()
+                        .jobs()
+                        .filter(process -> process.pid() == job.worker())
+                        .flatMap(process -> labels(gpu, process).stream()))
+                .findFirst();
     }
 }

@@ -77,6 +77,14 @@ public final class ConsoleGossip {
         }
     }
 
+    /** Sends data to one node of an encrypted cluster now. It can get lost. */
+    public void sendTo(NodeId member, Payload data) {
+        GossipNode node = running;
+        if (node != null) {
+            node.sendTo(member, data);
+        }
+    }
+
     public void read() {
         GossipNode node = running;
         if (node != null) {

@@ -12,6 +12,8 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.console.Menu;
+import org.corelink.gossip.NodeId;
+import org.corelink.gossip.Payload;
 import org.corelink.local.LocalCommand;
 import org.corelink.node.HostReading;
 
@@ -54,6 +56,9 @@ public interface Feature extends AutoCloseable {
 
     /** Gets the nodes with new readings, at once. Must not block. */
     default void onNodes(List<NodeView> changed) {}
+
+    /** Gets a direct message from another node. Must not block. */
+    default void onDirect(NodeId from, Payload data) {}
 
     /** Looks at the cluster, about once a second. */
     default void look(ClusterView view, Moment now) {}

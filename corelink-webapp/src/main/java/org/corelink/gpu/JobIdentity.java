@@ -57,7 +57,8 @@ record JobIdentity(
                 root.evidence,
                 kind,
                 helpers,
-                restarts.matches("[0-9]{1,4}") ? Integer.parseInt(restarts) : 0);
+                restarts.matches("[0-9]{1,4}") ? Integer.parseInt(restarts) : 0,
+                ancestry.worker().variable("CORELINK_RUN"));
         String group = root.evidence == Evidence.POD ? pod.orElseThrow() : group(root.info, kind);
         ProcessRole named = kind == Kind.SERVER
                 ? chain.get(tree.index())

@@ -8,11 +8,17 @@ import org.corelink.linux.RunningProcess;
  *
  * @param helpers the processes between the launcher and a worker, topmost first
  * @param restarts how often torchrun has restarted its workers
+ * @param run the worker's {@code CORELINK_RUN}; empty without one
  */
 public record Launcher(
-        RunningProcess process, Evidence evidence, Kind kind, List<RunningProcess> helpers, int restarts) {
+        RunningProcess process, Evidence evidence, Kind kind, List<RunningProcess> helpers, int restarts, String run) {
     public Launcher {
         helpers = List.copyOf(helpers);
+    }
+
+    /** A launcher whose workers are unknown. */
+    public static Launcher of(RunningProcess process, Evidence evidence, Kind kind) {
+        return new Launcher(process, evidence, kind, List.of(), 0, "");
     }
 
     /** How the launcher was identified, strongest first. */

@@ -1,8 +1,10 @@
 package org.corelink.history;
 
+import java.io.BufferedReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +49,7 @@ public record JsonLines(Path file) {
     }
 
     /** Cuts off the last line if it has no end: the console was killed while it wrote. */
-    void cutTruncatedLine() throws IOException {
+    public void cutTruncatedLine() throws IOException {
         try (RandomAccessFile open =
                 new RandomAccessFile(RegularFile.requireOrMissing(file).toFile(), "rw")) {
             long end = open.length();
@@ -128,6 +130,29 @@ public record JsonLines(Path file) {
             LOG.log(System.Logger.Level.WARNING, "Skipped damaged lines in {0} ({1})", file, e.getMessage());
             return readEach(lines, reader);
         }
+    }
+
+    /**
+     * Passes on all lines without keeping them in memory, and returns how many were damaged.
+     *
+     * @param reader throws an {@link IllegalArgumentException} for a damaged line
+     */
+    public int forEach(Consumer<JsonObject> reader) throws IOException {
+        requireVersion();
+        int damaged = 0;
+        try (BufferedReader in =
+                new BufferedReader(new InputStreamReader(RegularFile.open(file), StandardCharsets.UTF_8))) {
+            for (String text = in.readLine(); text != null; text = in.readLine()) {
+                try {
+                    JsonObject.readAll(text).stream()
+                            .filter(line -> !isHead(line))
+                            .forEach(reader);
+                } catch (IllegalArgumentException e) {
+                    damaged++;
+                }
+            }
+        }
+        return damaged;
     }
 
     private static boolean isHead(JsonObject line) {

@@ -24,6 +24,11 @@ public record Cgroups(List<Entry> entries) {
                     .map(parent -> new Cgroup(mount, parent, isV1));
         }
 
+        /** Whether its processes are paused, as by {@code docker pause}. Only known in version 2. */
+        public boolean isFrozen() {
+            return KernelText.value(KernelText.readShort(directory.resolve("cgroup.events")), "frozen ") == 1;
+        }
+
         /** How many of its processes the kernel has killed for lack of memory. */
         public OptionalLong oomKills() {
             double kills = KernelText.value(

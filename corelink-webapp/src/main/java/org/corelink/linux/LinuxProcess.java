@@ -146,6 +146,11 @@ public record LinuxProcess(Path directory) {
         }
     }
 
+    /** Empty without permission. */
+    public Optional<Path> workingDirectory() {
+        return ProcFiles.target(directory.resolve("cwd"));
+    }
+
     /** A path as this process sees it, also in a container. */
     public Path resolve(String file) {
         return directory.resolve(file.startsWith("/") ? "root" + file : "cwd/" + file);

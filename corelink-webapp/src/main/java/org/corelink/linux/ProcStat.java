@@ -81,6 +81,11 @@ public record ProcStat(
         return state == 'Z' || state == 'X' || state == 'x';
     }
 
+    /** Whether a signal has suspended it, as Ctrl-Z does. */
+    public boolean isStopped() {
+        return state == 'T';
+    }
+
     /** Whether its main thread is in an uninterruptible sleep. */
     public boolean isBlocked() {
         return state == 'D';

@@ -25,6 +25,11 @@ public record ProcStatus(String text) {
         return values("NSpid:").size();
     }
 
+    /** Whether it is the first process of a container, which stops when this one exits. */
+    public boolean isContainerInit() {
+        return pidDepth() > 1 && values("NSpid:").getLast().equals("1");
+    }
+
     /** The CPUs that {@code taskset} and cpusets allow its main thread; empty if unknown. */
     public BitSet allowedCpus() {
         BitSet cpus = new BitSet();

@@ -36,6 +36,30 @@ public record ProcessNetwork(LinuxProcess process) {
                 : Optional.of(tcp().filter(row -> open.contains(row.file())).toList());
     }
 
+    /** How many TCP connections its processes have opened; NaN if unknown. */
+    public double openedConnections() {
+        List<List<String>> tcp = ProcFiles.beginning(file("snmp"))
+                .lines()
+                .filter(line -> line.startsWith("Tcp: "))
+                .map(KernelText::words)
+                .toList();
+        int column = tcp.size() == 2 ? tcp.getFirst().indexOf("ActiveOpens") : -1;
+        return column < 0 ? Double.NaN : KernelText.field(String.join(" ", tcp.getLast()), column);
+    }
+
+    /** The bytes that its interfaces have received and sent; NaN if unknown. */
+    public double transferredBytes() {
+        try {
+            return (double) new HostCounters(process.directory())
+                    .interfaces().values().stream()
+                            .mapToLong(each -> each.in() + each.out())
+                            .sum();
+        } catch (IOException e) {
+            // The process has exited.
+            return Double.NaN;
+        }
+    }
+
     /** Its IPv4 addresses. */
     public List<String> addresses() {
         return LOCAL_ADDRESS

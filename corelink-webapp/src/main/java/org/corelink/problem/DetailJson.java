@@ -133,7 +133,7 @@ public final class DetailJson {
         return json.text("previousBoot", EnumWords.of(boot.end())).text("message", boot.evidence());
     }
 
-    private static JsonFields writeExit(JsonFields json, @Nullable ExitReason reason) {
+    public static JsonFields writeExit(JsonFields json, @Nullable ExitReason reason) {
         return switch (reason) {
             case null -> json;
             case ExitReason.Code(int code) -> json.number("exitCode", code);
@@ -264,7 +264,7 @@ public final class DetailJson {
         return new PreviousBoot(constant(PreviousBoot.End.values(), text(json, "previousBoot")), text(json, "message"));
     }
 
-    private static @Nullable ExitReason readExit(JsonObject json) {
+    public static @Nullable ExitReason readExit(JsonObject json) {
         if (flag(json, "outOfMemory")) {
             return new ExitReason.OutOfMemory();
         }

@@ -47,6 +47,9 @@ public final class DetailText {
 
     /** {@code "2 h 5 min"}. */
     public static String runtime(Duration time) {
+        if (time.toMinutes() == 0) {
+            return time.toSeconds() + " s";
+        }
         if (time.toDays() > 0) {
             return time.toDays() + " d " + time.toHoursPart() + " h";
         }
@@ -59,6 +62,7 @@ public final class DetailText {
         return switch (cause) {
             case Detail.ProcessExit exit -> exit(exit, gpus);
             case Detail.NodeOffline _ -> Messages.format("job.nodeOffline" + tense, Map.of("node", node));
+            case Detail.Reboot(PreviousBoot boot) -> Messages.format("job.reboot." + boot.end(), Map.of("node", node));
             case Detail.IdleGpu _ -> Messages.format("job.idleGpu" + tense, Map.of("gpu", gpus(gpus)));
             case Detail.GpuProblem gpu ->
                 ProblemKind.of(gpu.key(), gpu.detail())

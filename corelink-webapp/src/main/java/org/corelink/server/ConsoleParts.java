@@ -257,6 +257,11 @@ final class ConsoleParts {
             public void onNote(NodeId from, Payload text) {
                 diagnosis.lastMinutes.onKernelError(from, text, System.nanoTime());
             }
+
+            @Override
+            public void onDirect(NodeId from, Payload data) {
+                features.onDirect(from, data);
+            }
         };
     }
 

@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServlet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.admin.AdminCommand;
 import org.corelink.api.Route;
@@ -13,6 +14,7 @@ import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.console.Console;
 import org.corelink.console.ConsoleFacts;
+import org.corelink.console.ConsoleGossip;
 import org.corelink.console.Menu;
 import org.corelink.feature.Feature;
 import org.corelink.feature.alert.AlertService;
@@ -23,9 +25,8 @@ import org.corelink.feature.ending.Ending;
 import org.corelink.feature.event.Events;
 import org.corelink.feature.find.Find;
 import org.corelink.feature.job.JobFeature;
+import org.corelink.feature.job.JobHistory;
 import org.corelink.feature.job.JobListFeature;
-import org.corelink.feature.job.JobTracker;
-import org.corelink.feature.job.LocalJobs;
 import org.corelink.feature.job.load.JobLoadFeature;
 import org.corelink.feature.manual.Manual;
 import org.corelink.feature.model.Models;
@@ -38,9 +39,17 @@ import org.corelink.feature.sleep.Sleep;
 import org.corelink.feature.usage.Usage;
 import org.corelink.feature.usage.UsageReports;
 import org.corelink.files.FolderWatch;
+import org.corelink.gossip.NodeId;
+import org.corelink.gossip.Payload;
+import org.corelink.history.EventRecorder;
 import org.corelink.history.ReadingRecorder;
+import org.corelink.history.readings.ReadingStore;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.local.JobRecorder;
 import org.corelink.local.LocalCommand;
 import org.corelink.node.HostReading;
+import org.corelink.node.machine.KernelLog;
+import org.corelink.web.StalledProgram;
 
 /**
  * The features of a console.
@@ -55,10 +64,14 @@ record Features(List<Feature> all) {
      */
     static Features start(Console console, ServerConfig config, Accounts accounts) {
         OwnNode node = console.get(OwnNode.class);
+        Optional<JobRecorder> recorder = config.settings().people()
+                ? Optional.of(console.run(new JobRecorder(config.data(), console.find(KernelLog.class))))
+                : Optional.empty();
         return new Features(Stream.of(
-                        new Reserving(console, config.data(), config.settings().people(), accounts, node::publish),
-                        new JobFeature(console, config.data(), config.settings().people()),
-                        new JobLoadFeature(console.find(LocalJobs.class)),
+                        new Reserving(console, config.data(), recorder, accounts, node::publish),
+                        jobs(console, config, recorder),
+                        new JobLoadFeature(
+                                () -> recorder.map(JobRecorder::launchers).orElse(List.of())),
                         new JobListFeature(console),
                         new Usage(
                                 console,
@@ -72,7 +85,7 @@ record Features(List<Feature> all) {
                                 new Differences(config.data(), console.get(ReadingRecorder.class)::recent)),
                         console.add(
                                 Sites.class, Sites.start(config.data(), console.get(FolderWatch.class), console::view)),
-                        new Ending(console),
+                        new Ending(console, recorder),
                         console.add(
                                 Models.class,
                                 new Models(
@@ -87,6 +100,22 @@ record Features(List<Feature> all) {
                         new Manual())
                 .map(console::run)
                 .toList());
+    }
+
+    private static JobFeature jobs(Console console, ServerConfig config, Optional<JobRecorder> recorder) {
+        JobFeature jobs = new JobFeature(
+                config.data(),
+                console.get(NodeId.class),
+                console.get(ConsoleFacts.class).node(),
+                recorder,
+                console.get(EventRecorder.class),
+                console.get(ConsoleGossip.class));
+        console.add(JobTracker.class, jobs.tracker());
+        console.add(StalledProgram.Source.class, jobs::stalled);
+        console.add(
+                JobHistory.class,
+                new JobHistory(console.get(ReadingRecorder.class)::of, console.get(ReadingStore.class)::stored));
+        return jobs;
     }
 
     private static AlertService alertService(Console console, ServerConfig config) {
@@ -142,6 +171,10 @@ record Features(List<Feature> all) {
 
     void onNodes(List<NodeView> changed) {
         all.forEach(feature -> feature.onNodes(changed));
+    }
+
+    void onDirect(NodeId from, Payload data) {
+        all.forEach(feature -> feature.onDirect(from, data));
     }
 
     void look(ClusterView view, Moment now) {

@@ -10,10 +10,10 @@ import org.corelink.console.Encryption;
 import org.corelink.feature.alert.AlertService;
 import org.corelink.feature.alert.OwnCertificate;
 import org.corelink.feature.event.CardStore;
-import org.corelink.feature.job.JobTracker;
 import org.corelink.feature.terminal.ServerFacts;
 import org.corelink.feature.terminal.ServerFacts.Launch;
 import org.corelink.feature.terminal.TerminalFeature;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.local.LocalServer;
 import org.corelink.shared.Impure;
 
@@ -58,7 +58,7 @@ final class LocalWiring {
                         () -> ApiWiring.snapshotOf(console, console.view()),
                         () -> console.get(AlertService.class).list(),
                         () -> console.get(CardStore.class).records(),
-                        () -> console.get(JobTracker.class).all(),
+                        () -> console.get(JobTracker.class),
                         request -> console.get(Api.class).answer(request)));
     }
 

@@ -29,6 +29,7 @@ import org.corelink.host.machine.Prerequisites;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.host.terminal.ConsoleReport;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.linux.HostCounters;
 import org.corelink.server.GossipSettings;
 import org.corelink.server.gossip.StoredMode;
 import org.corelink.shared.JsonFields;
@@ -160,6 +161,8 @@ final class CheckCommand extends HostCommand {
 
     private List<Finding> findings(CommandContext context, MulticastCheck heard, List<Finding> cluster)
             throws InterruptedException {
+        Finding results = Prerequisites.jobResults(
+                HostCounters.OF_HOST.kernelRelease(), context.ownContainer().isPresent());
         if (context.ownContainer().isPresent()) {
             Finding skipped = new Finding(
                     Severity.OK,
@@ -167,13 +170,14 @@ final class CheckCommand extends HostCommand {
                     "Docker, the GPU driver and the firewall can only be checked on the host.",
                     "",
                     List.of());
-            return Stream.concat(Stream.of(skipped), cluster.stream()).toList();
+            return Stream.concat(Stream.of(skipped, results), cluster.stream()).toList();
         }
         Requirements requirements = container.requirements(gossip().given().port());
         HostFacts facts = context.host().facts(requirements, context.runner());
         boolean isRunning = heard.senders().stream().anyMatch(Sender::isOwn);
         List<Finding> findings =
                 new ArrayList<>(Prerequisites.forContainer(isRunning ? facts.withNode() : facts, requirements));
+        findings.add(results);
         findings.addAll(cluster);
         return findings;
     }

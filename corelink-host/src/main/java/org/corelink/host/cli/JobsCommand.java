@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.feature.job.JobListJson;
+import org.corelink.feature.job.JobPeriod;
 import org.corelink.feature.job.JobSearch;
 import org.corelink.feature.terminal.JobTable;
 import org.corelink.host.certificates.CertificateStore.StoreException;
@@ -26,6 +27,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "corelink jobs",
             "corelink jobs mine",
+            "corelink jobs --all failed",
             "corelink jobs queued node:ws3",
             "corelink jobs 'util<30' --json"
         })
@@ -42,6 +44,12 @@ final class JobsCommand extends HostCommand {
     @Option(names = "--search", paramLabel = "SEARCH", description = "The same as the argument SEARCH.")
     private String search = "";
 
+    @Option(
+            names = "--all",
+            description =
+                    "Include the jobs that ended more than an hour ago: 30 days for this node, and up to 7 for others.")
+    private boolean all;
+
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
@@ -49,6 +57,11 @@ final class JobsCommand extends HostCommand {
         return Stream.concat(Stream.of(search), words.stream())
                 .collect(Collectors.joining(" "))
                 .strip();
+    }
+
+    /** Servers of earlier releases refuse a period. */
+    private Map<String, String> parameters() {
+        return all ? Map.of("q", query(), "period", JobPeriod.ALL.key()) : Map.of("q", query());
     }
 
     @Override
@@ -66,14 +79,15 @@ final class JobsCommand extends HostCommand {
         ClusterSource source = new ClusterAccess(context).open(port.number);
         try (var _ = source.client()) {
             if (json) {
-                byte[] body = source.content(JobListJson.PATH, Map.of("q", query()));
+                byte[] body = source.content(JobListJson.PATH, parameters());
                 terminal.print(new String(body, StandardCharsets.UTF_8));
             } else {
                 ClientTerminal output = new ClientTerminal(
                         terminal.width(),
                         terminal.isColoured(),
                         ZoneId.systemDefault().getRules());
-                JobTable.lines(source.jobs(query()), !query().isEmpty(), output).forEach(terminal::print);
+                JobTable.lines(source.jobs(parameters()), !query().isEmpty(), output)
+                        .forEach(terminal::print);
             }
         }
         return ExitCode.DONE;

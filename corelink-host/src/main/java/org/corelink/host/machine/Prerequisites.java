@@ -3,6 +3,7 @@ package org.corelink.host.machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.corelink.exec.ExitStatuses;
 import org.corelink.host.machine.Finding.Severity;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
 
@@ -41,6 +42,23 @@ public final class Prerequisites {
         findings.add(disk(facts));
         findings.add(clock(facts));
         return findings;
+    }
+
+    /** Whether CoreLink can read the exit codes of jobs on a kernel with this release. */
+    public static Finding jobResults(String kernel, boolean isInContainer) {
+        String subject = "Job results";
+        if (ExitStatuses.needNoEvents(kernel)) {
+            return Finding.ok(subject, "Linux " + kernel + " reports exit codes");
+        }
+        if (ExitStatuses.needNoRoot(kernel) && !isInContainer) {
+            return Finding.ok(
+                    subject, "Linux " + kernel + " reports exit codes to the service and to 'corelink serve'");
+        }
+        return Finding.warn(
+                subject,
+                "On Linux " + kernel + ", job results are unknown if CoreLink runs in a container"
+                        + (isInContainer ? "." : " or without root."),
+                ExitStatuses.ADVICE);
     }
 
     /** Whether one of {@code findings} prevents CoreLink from running. */

@@ -73,9 +73,9 @@ public record ClusterSource(ConsoleClient client, String authorization) {
     }
 
     /** The jobs, queues and reservations that match a search. */
-    public JobList jobs(String search) throws ConsoleException, InterruptedException {
+    public JobList jobs(Map<String, String> query) throws ConsoleException, InterruptedException {
         try {
-            return JobListJson.read(object(JobListJson.PATH, Map.of("q", search)));
+            return JobListJson.read(object(JobListJson.PATH, query));
         } catch (IllegalArgumentException e) {
             throw invalid(e);
         }

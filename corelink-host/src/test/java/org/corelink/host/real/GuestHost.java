@@ -18,7 +18,7 @@ import org.corelink.testing.Sandbox;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link RealHost} with its own kernel and disk: Debian 12 on User-Mode Linux 6.1, with only cgroup v2 and CoreLink as a service. Needs
+ * A {@link RealHost} with its own kernel and disk: Debian 12 with Linux 6.1 in an emulated QEMU, with only cgroup v2 and CoreLink as a service. Needs
  * the prerequisite {@code guest}. A JVM can have one at a time.
  */
 final class GuestHost implements HostShell, AutoCloseable {
@@ -28,10 +28,11 @@ final class GuestHost implements HostShell, AutoCloseable {
 
     /** Process 1 of a PID namespace, so the guest is killed when the standard input closes, even if the JVM crashes. */
     private static final String KERNEL = """
-        # The kernel traces its processes, which is much faster on a single CPU.
-        cpus=$(taskset -cp $$)
-        setsid taskset -c "${cpus##*[ ,-]}" root/usr/bin/linux.uml mem=2G ubd0=disk root=/dev/ubda rw uml_dir="$(mktemp -d -p .)" cgroup_no_v1=all \\
-            vec0:transport=tap,ifname=guest0,gro=1,mac=02:00:00:00:00:02 con=null con0=null,fd:1 </dev/null &
+        # Debian's cloud kernel has NVMe and ext4 built in, so it needs no initrd.
+        setsid qemu-system-x86_64 -nodefaults -display none -serial stdio -no-reboot -m 2G -cpu Nehalem -kernel root/boot/vmlinuz-* \\
+            -append 'root=/dev/nvme0n1 rootwait rw console=ttyS0 quiet mitigations=off no_timer_check net.ifnames=0 cgroup_no_v1=all' \\
+            -drive file=disk,format=raw,if=none,id=disk -device nvme,drive=disk,serial=1 -device virtio-rng-pci \\
+            -netdev tap,id=lan,ifname=guest0,script=no,downscript=no -device virtio-net-pci,netdev=lan,romfile= </dev/null &
         read -r _
         """;
 
@@ -50,7 +51,7 @@ final class GuestHost implements HostShell, AutoCloseable {
         host.write("/etc/resolv.conf", "");
         host.write(
                 "/etc/systemd/network/lan.network",
-                "[Match]\nName=vec0\n[Network]\nLinkLocalAddressing=no\nAddress=" + ADDRESS + "/24\n");
+                "[Match]\nName=eth0\n[Network]\nLinkLocalAddressing=no\nAddress=" + ADDRESS + "/24\n");
         host.run("systemctl enable systemd-networkd; systemctl mask timers.target getty.target e2scrub_reap");
         host.addAccountsAndGpus();
         host.installCoreLink();
@@ -95,7 +96,7 @@ final class GuestHost implements HostShell, AutoCloseable {
                 .start();
         try {
             await(
-                    Duration.ofMinutes(5),
+                    Duration.ofMinutes(10),
                     () -> outside("curl -sSkf --noproxy '*' -m 30 https://" + ADDRESS + "/readyz"));
             await(() -> host.run("systemctl is-active systemd-user-sessions"));
         } catch (AssertionError e) {
@@ -110,10 +111,10 @@ final class GuestHost implements HostShell, AutoCloseable {
         running.onExit().join();
     }
 
-    /** Shuts down cleanly. The kernel is then started anew, because its own restart loses the network. */
+    /** Shuts down cleanly. QEMU exits instead of restarting, and is started anew. */
     void reboot() throws IOException {
         host.tryAs("root", "systemctl reboot");
-        await(Duration.ofMinutes(5), () -> assertThat(console()).contains("reboot: Restarting system"));
+        await(Duration.ofMinutes(10), () -> assertThat(console()).contains("reboot: Restarting system"));
         cutPower();
         powerOn();
     }

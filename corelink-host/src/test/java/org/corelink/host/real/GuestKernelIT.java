@@ -2,24 +2,32 @@ package org.corelink.host.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.RealHost.await;
-import static org.corelink.testing.ExpectedFailure.expectFailure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import org.corelink.testing.NeedsBrowser;
 import org.corelink.testing.NeedsRoot;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The service on a kernel as old as Ubuntu's, with cgroup v2. Each job is one of anna, started over SSH. */
 @NeedsRoot
 @NeedsBrowser
 @Prerequisites("guest")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GuestKernelIT {
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
 
@@ -32,6 +40,16 @@ class GuestKernelIT {
         exec(open(ending).read())
         """;
 
+    /** Users are only notified of a failure this long after they started the job. */
+    private static final Duration UNWATCHED = Duration.ofMinutes(10);
+
+    /** Jobs without {@code run} share this GPU. */
+    private static final int SHARED_GPU = 3;
+
+    private static final String RUN = "corelink run --search 'gpu<3' --";
+
+    private static Path mailbox;
+    private static Process mailServer;
     private static GuestHost guest;
     private static RealHost host;
 
@@ -39,76 +57,154 @@ class GuestKernelIT {
     static void boot(@TempDir Path directory) throws Exception {
         guest = new GuestHost(directory, "gpu1");
         host = guest.host();
+        mailbox = directory.resolve("mail");
+        mailServer = new ProcessBuilder(
+                        "/usr/bin/python3", "-u", "-m", "aiosmtpd", "--nosetuid", "--listen", "10.77.0.1:2525")
+                .redirectErrorStream(true)
+                .redirectOutput(mailbox.toFile())
+                .start();
         guest.powerOn();
         // Jobs outlive their sessions, and a login needn't start a user manager.
         host.run("loginctl enable-linger anna root");
+        host.run("cd /var/lib/corelink/data/gpu1; umask 077; echo 'user-mail {user}@lab.example smtp=10.77.0.1:2525'"
+                + " >alerts");
+        // Like a real driver, the stand-in must have no processes after a boot.
+        host.run("cd /usr/lib/stand-in-nvml; cp machine idle");
+        host.write("/etc/tmpfiles.d/gpus.conf", "L+ /usr/lib/stand-in-nvml/machine - - - - idle\n");
+        host.run("sync");
     }
 
     @AfterAll
     static void stop() throws IOException {
+        mailServer.destroy();
         guest.close();
     }
 
     @Test
-    void serviceRunsOnLinux61WithOnlyCgroupV2() throws IOException {
+    @Order(1)
+    void serviceRunsOnLinux61WithOnlyCgroupV2AndWithoutNetAdmin() throws IOException {
+        String process = "/proc/" + host.run("systemctl show --value -p MainPID corelink");
+
         assertThat(host.run("uname -r")).startsWith("6.1.");
-        assertThat(host.run("cat /proc/$(systemctl show --value -p MainPID corelink)/cgroup"))
-                .isEqualTo("0::/system.slice/corelink.service");
+        assertThat(host.run("cat " + process + "/cgroup")).isEqualTo("0::/system.slice/corelink.service");
+        long netAdminAndSetpcap = 1 << 12 | 1 << 8;
+        assertThat(host.run("cat " + process + "/task/*/status | grep ^Cap | cut -f2 | sort -u")
+                        .lines())
+                .isNotEmpty()
+                .allMatch(mask -> (Long.parseLong(mask, 16) & netAdminAndSetpcap) == 0);
     }
 
+    private enum Ending {
+        SUCCESS("pass", "finished", "exit code 0", ""),
+        EXCEPTION("raise RuntimeError('CUDA out of memory')", "failed", "exit code 1", "exited with code 1"),
+        SEGFAULT("os.kill(os.getpid(), 11)", "failed", "SIGSEGV", "was killed by SIGSEGV"),
+        CTRL_C("", "stopped", "SIGINT", ""),
+        OOM_KILL("memory = b'x' * (1 << 28)", "failed", "out of memory", "killed by the OOM killer");
+
+        final String statement;
+        final String state;
+        final String result;
+
+        /** What the email says; empty if there must be none. */
+        final String cause;
+
+        Ending(String statement, String state, String result, String cause) {
+            this.statement = statement;
+            this.state = state;
+            this.result = result;
+            this.cause = cause;
+        }
+    }
+
+    /** Two of the jobs of {@code run} spend the ten minutes in the queue. */
     @Test
-    void userSignsInAndSeesTheirOwnJobOnAGpu() throws IOException {
+    @Order(2)
+    void eachEndingHasItsResultAndNotification() throws Exception {
+        try (SshSession background = host.sshWithTerminal("anna");
+                SshSession plainTerminal = host.sshWithTerminal("anna");
+                SshSession runTerminal = host.sshWithTerminal("anna")) {
+            for (Ending ending : Ending.values()) {
+                String limit = ending == Ending.OOM_KILL
+                        ? " systemd-run --user --scope -p MemoryMax=80M -p MemorySwapMax=0"
+                        : "";
+                for (boolean usesRun : List.of(false, true)) {
+                    String script = script(ending, usesRun);
+                    String command = (usesRun ? RUN : "") + limit + " python3 " + script;
+                    host.write("/home/anna/" + script, SCRIPT);
+                    if (ending == Ending.CTRL_C) {
+                        (usesRun ? runTerminal : plainTerminal).type(command);
+                    } else {
+                        background.spawn(command);
+                    }
+                    awaitListed(script, usesRun);
+                }
+            }
+            Instant allSubmitted = Instant.now();
+            userSeesTheJobs();
+            Thread.sleep(UNWATCHED
+                    .minus(Duration.between(allSubmitted, Instant.now()))
+                    .plusSeconds(5));
+
+            for (Ending ending : Ending.values()) {
+                for (boolean usesRun : List.of(false, true)) {
+                    String script = script(ending, usesRun);
+                    await(() -> assertThat(job(script).path("state").asText()).isEqualTo("running"));
+                    if (ending == Ending.CTRL_C) {
+                        (usesRun ? runTerminal : plainTerminal).type("\003");
+                    } else {
+                        host.write("/home/anna/" + script + ".ending", ending.statement);
+                    }
+                    expect(script, ending.state, ending.result, ending.cause);
+                }
+            }
+        }
+        host.gpus().clear(SHARED_GPU);
+        assertThat(Files.readString(mailbox).lines().filter(line -> line.startsWith("Subject:")))
+                .hasSize(6);
+    }
+
+    private static String script(Ending ending, boolean usesRun) {
+        return ending.name().toLowerCase(Locale.ROOT) + (usesRun ? "_run.py" : "_plain.py");
+    }
+
+    private static void userSeesTheJobs() throws IOException {
         try (Browser browser = new Browser()) {
-            start("corelink run --search gpu=3 --", "train.py", 3);
             browser.signIn(host, "anna");
-            browser.awaitText("main", "H100", "anna", "train.py");
-            browser.screenshot("guest-dashboard");
             browser.open(host, "/jobs");
-            browser.awaitText("tbody tr.mine:first-child", "running", "anna", "train.py", "gpu1");
+            browser.awaitText("tbody", "running", "queued #2", "anna", "success_run.py", "gpu1/1");
             browser.screenshot("guest-jobs");
-            assertThat(host.runAs("anna", "corelink jobs")).containsPattern("running.*anna.*train\\.py");
-            assertThat(end("train.py", 3, "pass").path("state").asText()).isEqualTo("finished");
         }
     }
 
     @Test
-    void jobOverItsMemoryLimitHasFailed() throws IOException {
-        start("systemd-run --user --scope -p MemoryMax=80M -p MemorySwapMax=0", "greedy.py", 0);
-        JsonNode job = end("greedy.py", 0, "memory = b'x' * (1 << 28)");
-        assertThat(job.path("state").asText()).isEqualTo("failed");
-        assertThat(job.path("suspects").toString()).contains("OOM killer");
-    }
-
-    @Test
-    void jobThatRaisesAnExceptionHasFailed() throws IOException {
-        start("", "crash.py", 0);
-        JsonNode job = end("crash.py", 0, "raise RuntimeError('CUDA out of memory')");
-        expectFailure(
-                "before Linux 6.15, a crashed job is finished",
-                () -> assertThat(job.path("state").asText()).isEqualTo("failed"));
-    }
-
-    @Test
-    void rebootKeepsTheNodeAndStopsItsJob() throws IOException {
+    @Order(3)
+    void rebootKeepsTheNodeAndStopsItsJobs() throws IOException {
         long before = unexpectedReboots();
-        List<String> states = interrupt("rebooted.py", 1, guest::reboot);
+        interrupt(
+                "reboot",
+                1,
+                guest::reboot,
+                "stopped",
+                "the node was shut down or rebooted",
+                "the node was shut down or rebooted");
+
         assertThat(unexpectedReboots()).isEqualTo(before);
-        expectFailure(
-                "a job that a reboot killed is finished",
-                () -> assertThat(states).containsExactly("stopped"));
     }
 
     @Test
-    void powerCutKeepsTheNodeAndFailsItsJob() throws IOException {
+    @Order(4)
+    void powerCutKeepsTheNodeAndFailsItsJobs() throws IOException {
         long before = unexpectedReboots();
-        List<String> states = interrupt("cut.py", 2, () -> {
+        Outage cut = () -> {
             guest.cutPower();
             guest.powerOn();
-        });
+        };
+        interrupt("cut", 2, cut, "failed", "lost power", "lost power");
+
         await(() -> assertThat(unexpectedReboots()).isEqualTo(before + 1));
-        expectFailure(
-                "a job that a power cut killed is finished or missing",
-                () -> assertThat(states).containsExactly("failed"));
+        assertThat(job(script(Ending.SEGFAULT, true)).path("detail").asText())
+                .as("an earlier result")
+                .contains("SIGSEGV");
     }
 
     private static long unexpectedReboots() throws IOException {
@@ -121,51 +217,80 @@ class GuestKernelIT {
         void happen() throws IOException;
     }
 
-    /** Checks that the node's ID, CA and a new reservation survive the outage. Returns the states of the job that it killed. */
-    private static List<String> interrupt(String script, int gpu, Outage outage) throws IOException {
+    /** The node's ID, its CA and a new reservation must survive the outage. */
+    private static void interrupt(String name, int gpu, Outage outage, String state, String result, String cause)
+            throws IOException {
         String bootId = host.run(BOOT_ID);
         List<String> identity = identity();
-        // Like a real driver, the stand-in must have no processes after a boot.
-        host.run("cd /usr/lib/stand-in-nvml; cp machine idle");
-        host.write("/etc/tmpfiles.d/gpus.conf", "L+ /usr/lib/stand-in-nvml/machine - - - - idle\n");
-        host.run("sync");
-        start("", script, 0);
-        host.runAs("ben", "corelink reserve --node gpu1 --gpu " + gpu + " --for 1h");
+        try (SshSession session = host.sshWithTerminal("anna")) {
+            for (boolean usesRun : List.of(false, true)) {
+                String script = name + (usesRun ? "_run.py" : "_plain.py");
+                host.write("/home/anna/" + script, SCRIPT);
+                session.spawn("nohup " + (usesRun ? "corelink run --search gpu=0 --" : "") + " python3 " + script);
+                awaitListed(script, usesRun);
+            }
+        }
+        await(() -> assertThat(job(name + "_run.py").path("state").asText()).isEqualTo("running"));
+        host.runAs("ben", "corelink reserve --node gpu1 --gpu " + gpu + " --for 2h");
+
         outage.happen();
-        host.gpus().clear(0);
+
+        host.gpus().clear(SHARED_GPU);
         assertThat(host.run(BOOT_ID)).isNotEqualTo(bootId);
         assertThat(identity()).isEqualTo(identity);
         await(() -> assertThat(host.rows("reserved", "gpu")).contains(Integer.toString(gpu)));
-        await(() -> assertThat(jobs(script)).allMatch(job -> job.has("end")));
-        return jobs(script).stream().map(job -> job.path("state").asText()).toList();
+        expect(name + "_plain.py", state, result, cause);
+        expect(name + "_run.py", state, result, cause);
     }
 
     private static List<String> identity() throws IOException {
         return List.of(host.api("cluster").required("self").asText(), host.get("/ca.pem"));
     }
 
-    /** Returns when CoreLink lists the job, and anna has logged out. */
-    private static void start(String wrapper, String script, int gpu) throws IOException {
-        host.write("/home/anna/" + script, SCRIPT);
-        try (SshSession session = host.sshWithTerminal("anna")) {
-            long pid = session.spawn("nohup " + wrapper + " python3 " + script);
-            await(() -> assertThat(host.run("cat /proc/" + pid + "/comm")).isEqualTo("python3"));
-            host.gpus().addProcess(gpu, pid);
-            await(() -> assertThat(jobs(script)).singleElement().matches(job -> !job.has("end")));
+    /** A job without {@code run} is only found on a GPU. */
+    private static void awaitListed(String script, boolean usesRun) throws IOException {
+        if (!usesRun) {
+            String find = "pgrep -u anna -xf '[^ ]*python3 " + script + "'";
+            await(() -> host.run(find));
+            host.gpus().addProcess(SHARED_GPU, Long.parseLong(host.run(find)));
         }
+        await(() -> assertThat(job(script).has("end")).isFalse());
     }
 
-    private static JsonNode end(String script, int gpu, String statement) throws IOException {
-        host.write("/home/anna/" + script + ".ending", statement);
-        await(() -> assertThat(host.run("ps -u anna -o args")).doesNotContain(script));
-        host.gpus().clear(gpu);
-        await(() -> assertThat(jobs(script)).singleElement().matches(job -> job.has("end")));
-        return jobs(script).getFirst();
+    /** Prints a row of the trial's table. {@code cause} is what the email says; empty if there must be none. */
+    private static void expect(String script, String state, String result, String cause) throws IOException {
+        await(() -> assertThat(job(script).has("end")).isTrue());
+        JsonNode job = job(script);
+        assertThat(job.path("state").asText()).as(script).isEqualTo(state);
+        assertThat(job.path("detail").asText()).as(script).contains(result);
+        if (!cause.isEmpty()) {
+            await(
+                    Duration.ofMinutes(5),
+                    () -> assertThat(emails(script))
+                            .singleElement()
+                            .asString()
+                            .contains("To: anna@lab.example", cause));
+        }
+        System.out.println(String.join(
+                " | ",
+                script,
+                job.path("shortId").asText(),
+                state,
+                job.path("detail").asText(),
+                job.path("resultSource").asText(),
+                emails(script).size() + " emails"));
     }
 
-    private static List<JsonNode> jobs(String script) throws IOException {
-        return JobLog.jobsOf(host).stream()
-                .filter(job -> job.path("program").asText().equals(script))
+    private static List<String> emails(String script) throws IOException {
+        // Long lines are folded.
+        return Stream.of(Files.readString(mailbox).replace("=\n", "").split("MESSAGE FOLLOWS", -1))
+                .filter(email -> email.contains("Your " + script))
                 .toList();
+    }
+
+    private static JsonNode job(String script) throws IOException {
+        JsonNode jobs = host.api("jobs?period=24h&q=name:" + script).get("jobs");
+        assertThat(jobs).as("the jobs named %s", script).hasSize(1);
+        return jobs.get(0);
     }
 }

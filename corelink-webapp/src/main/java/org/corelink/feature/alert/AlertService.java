@@ -25,11 +25,11 @@ import org.corelink.feature.alert.Notification.Source;
 import org.corelink.feature.alert.Outbox.Delivery;
 import org.corelink.feature.alert.PersonalMessages.Personal;
 import org.corelink.feature.alert.Response.Verdict;
-import org.corelink.feature.job.JobTracker;
 import org.corelink.feature.usage.UsageReports;
 import org.corelink.files.FolderWatch;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.node.alert.AlertCopy;
 import org.corelink.node.alert.AlertReading;
 import org.corelink.shared.Impure;
@@ -244,7 +244,7 @@ public final class AlertService implements AutoCloseable {
     private void sendPersonal(Result result, ClusterView view, AlertSettings settings, Moment now) {
         Optional<Channel> mail =
                 settings.channels(Channel.Type.USER_MAIL).stream().findFirst();
-        List<Personal> present = new PersonalMessages(view, runs.runs(), runs.ended())
+        List<Personal> present = new PersonalMessages(view, runs.runs(), runs.ended(), users::isSent)
                 .all(
                         result.alerts(),
                         node -> mail.isPresent() ? result.isSender() : isForTerminals(node, result, view, now));
@@ -267,6 +267,14 @@ public final class AlertService implements AutoCloseable {
                             .to(message.user())
                             .map(user -> deliveries.call(mail.get(), text.title(), client -> client.send(user, text)))
                             .orElse(Response.failed("this user name can't be used in an email address"));
+            if (mail.isEmpty() && !response.isAccepted()) {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        "Couldn''t notify {0} of \"{1}\": {2}.",
+                        message.user(),
+                        message.title(),
+                        response.text());
+            }
             if (response.isAccepted() || response.verdict() == Verdict.REFUSED) {
                 apply(() -> {
                     users.onSent(message, now());

@@ -10,20 +10,23 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.Row;
 import org.corelink.exec.UserName;
-import org.corelink.feature.job.Job;
-import org.corelink.feature.job.JobStatus;
-import org.corelink.feature.job.Suspect;
 import org.corelink.files.ShellWord;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.GpuProcess;
+import org.corelink.job.JobResult;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.Suspect;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.usage.ServedModel;
 import org.corelink.node.usage.ServedModel.Access;
@@ -36,10 +39,13 @@ import org.corelink.problem.DetailText;
  *
  * @param runs of now
  * @param ended runs that have ended a short time ago
+ * @param isSent whether any node has sent the message with a key
  */
-record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> ended) {
+record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> ended, IntPredicate isSent) {
     /** A shorter run ends while its user waits for it. */
     private static final Duration LONG = Duration.ofHours(1);
+
+    private static final Duration SHORTEST_STALL = Duration.ofMinutes(5);
 
     /** Consoles disagree about the start of a run by less than half of this. */
     private static final long SECONDS_PER_START = Duration.ofMinutes(10).toSeconds();
@@ -94,13 +100,14 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
                         .map(each -> unused(node, each))
                         .forEach(all::add));
         runs.stream()
-                .filter(run -> run.isStalled() && nodes.test(nodeOf(run.job())))
-                .map(PersonalMessages::stalled)
+                .filter(run -> (run.isStalled() || run.progress().hasRecovered()) && nodes.test(nodeOf(run.job())))
+                .filter(run -> run.isStalled() || isStallOpen(run.job()))
+                .map(run -> run.isStalled() ? stalled(run) : recovered(run.job()))
                 .forEach(all::add);
         ended.stream()
                 .filter(run -> run.isFinal() && nodes.test(nodeOf(run.job())))
-                .filter(run -> run.duration().compareTo(LONG) >= 0
-                        || run.newsOfFailure().isPresent())
+                .filter(run -> isWorthTelling(run)
+                        || (run.duration().compareTo(SHORTEST_STALL) >= 0 && isStallOpen(run.job())))
                 .map(PersonalMessages::ended)
                 .forEach(all::add);
         // Pods and containers have no mail and no terminal.
@@ -219,7 +226,39 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
                 node.id());
     }
 
-    private static Personal stalled(JobStatus status) {
+    private static boolean isWorthTelling(JobStatus job) {
+        boolean isInterrupted = Objects.requireNonNull(job.result()).boot().isPresent();
+        return isInterrupted
+                || job.newsOfFailure().isPresent()
+                || job.duration().compareTo(LONG) >= 0;
+    }
+
+    /** What tells a job's present stall from its earlier ones, which have been resolved. The first has the keys of earlier releases. */
+    private String stallNumber(Job job) {
+        return IntStream.iterate(0, count -> count + 1)
+                .mapToObj(count -> count == 0 ? "" : " " + count)
+                .filter(number -> !wasSent(job, "recovered" + number))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private boolean isStallOpen(Job job) {
+        return wasSent(job, "stalled" + stallNumber(job));
+    }
+
+    private boolean wasSent(Job job, String kind) {
+        return keys(job, kind).stream().anyMatch(isSent::test);
+    }
+
+    private Personal recovered(Job job) {
+        return ofRun(
+                job,
+                "recovered" + stallNumber(job),
+                "Resolved: Your " + job.name() + " is running again",
+                "It is no longer stalled, and its GPUs on " + String.join(", ", job.hosts()) + " are working.");
+    }
+
+    private Personal stalled(JobStatus status) {
         Job run = status.job();
         String cause = status.suspects().stream()
                 .findFirst()
@@ -227,10 +266,12 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
                 .orElse("No single GPU stands out as the cause.");
         return ofRun(
                 run,
-                "stalled",
-                "Your " + run.program() + " is stalled",
+                "stalled" + stallNumber(run),
+                "Your " + run.name() + " is stalled",
                 "It has made no progress since " + time(Objects.requireNonNull(status.stalledSince())) + ". "
-                        + status.waiting() + " of " + status.all() + " GPUs " + (status.waiting() == 1 ? "is" : "are")
+                        + status.progress().waiting() + " of "
+                        + status.progress().all() + " GPUs "
+                        + (status.progress().waiting() == 1 ? "is" : "are")
                         + " waiting.\n" + cause
                         + "\n"
                         + "Check the job's log for NCCL or CUDA errors. If it doesn't recover, restart it from its"
@@ -245,18 +286,34 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
 
     private static Personal ended(JobStatus ended) {
         Job run = ended.job();
-        // The exit code of a job that didn't fail is unknown, so it can't be called a success.
-        String verb = ended.failure().isPresent() ? "failed" : "exited";
+        JobResult result = Objects.requireNonNull(ended.result());
+        String verb =
+                switch (result.state()) {
+                    case FAILED -> "failed";
+                    case STOPPED -> "was stopped";
+                    default -> result.isKnown() ? "finished" : "ended";
+                };
+        String hosts = String.join(", ", run.hosts());
+        Duration waited = Objects.requireNonNullElse(ended.waited(result.time()), Duration.ZERO);
+        String story = run.hasStarted()
+                ? "It " + (waited.toMinutes() == 0 ? "" : "waited for " + DetailText.runtime(waited) + ", then ")
+                        + "ran on " + hosts + " for " + DetailText.runtime(ended.duration())
+                : "It was queued on " + hosts + " for " + DetailText.runtime(waited);
+        String outcome = ended.failure()
+                .map(suspect -> cause(suspect, true)
+                        + (run.hasStarted()
+                                ? "\nCheck the job's log, then restart it from its last checkpoint."
+                                : "\nSubmit it again."))
+                .orElse(
+                        result.isKnown()
+                                ? "Result: " + result.describe() + "."
+                                : "Its result is unknown. Check the job's log.");
         return ofRun(
                 run,
                 "ended",
-                "Your " + run.program() + " " + verb,
-                "It ran on " + String.join(", ", run.hosts()) + " for " + ended.length() + " and " + verb + " "
-                        + time(Objects.requireNonNull(ended.end())) + "."
-                        + ended.failure()
-                                .map(suspect -> "\n" + cause(suspect, true)
-                                        + "\nCheck the job's log, then restart it from its last checkpoint.")
-                                .orElse(""));
+                "Your " + run.name() + " " + verb,
+                story + " and " + verb + " " + time(result.time()) + ".\n" + outcome
+                        + (run.shortId().isEmpty() ? "" : "\nJob ID: " + run.shortId()));
     }
 
     private static String time(Instant time) {
@@ -267,7 +324,7 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
         // The trainings of a sweep start together.
         return new Personal(
                 run.user(),
-                keys(run, kind, run.number() == null ? "" : " run " + run.number()),
+                keys(run, kind),
                 run.number() == null ? List.of() : keys(run, kind, ""),
                 title,
                 run.isUserGuessed() ? text + "\n" + GUESSED : text,
@@ -276,12 +333,18 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
     }
 
     private static NodeId nodeOf(Job run) {
-        return run.gpus().getFirst().key().node();
+        return run.parts().getFirst().node();
+    }
+
+    /** A job that never used a GPU has no number, and earlier releases don't know it. */
+    private static List<Integer> keys(Job run, String kind) {
+        String own = run.number() != null ? " run " + run.number() : run.wasQueued() ? " job " + run.id() : "";
+        return keys(run, kind, own);
     }
 
     /** Two close starts are in the same period of at least one of two series, which are shifted by half a period. */
     private static List<Integer> keys(Job run, String kind, String number) {
-        long start = run.start().getEpochSecond();
+        long start = run.processStart().getEpochSecond();
         List<String> periods = run.slurmLabel().isEmpty()
                 ? List.of(
                         Long.toString(start / SECONDS_PER_START),

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.corelink.exec.TerminalDevice;
+import org.corelink.linux.LinuxProcess;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 
@@ -21,18 +22,24 @@ final class Terminals {
 
     /** A terminal with its owner, and when somebody last typed there. */
     private record Terminal(Path device, PosixFileAttributes attributes) {
-        /** As for {@code write}: the command {@code mesg n} refuses messages. */
-        boolean accepts(String user) {
+        /** As for {@code write}, the command {@code mesg n} refuses messages. Where terminals are private by default, that is no choice. */
+        boolean accepts(String user, boolean isPrivateByDefault) {
             return attributes.owner().getName().equals(user)
-                    && attributes.permissions().contains(PosixFilePermission.GROUP_WRITE);
+                    && (isPrivateByDefault || attributes.permissions().contains(PosixFilePermission.GROUP_WRITE));
         }
     }
 
     /** Writes a message to the terminal that the user has used last. */
     static Response write(Path folder, String user, Notification message) {
+        // Since systemd 258, new terminals have mode 0600.
+        boolean isPrivateByDefault = LinuxProcess.self().mounts().stream()
+                .filter(mount -> mount.point().equals(folder.toString()))
+                .reduce((_, later) -> later)
+                .filter(mount -> mount.options().contains("mode=600"))
+                .isPresent();
         Optional<Terminal> terminal = TerminalDevice.list(folder).stream()
                 .flatMap(device -> terminal(device).stream())
-                .filter(each -> each.accepts(user))
+                .filter(each -> each.accepts(user, isPrivateByDefault))
                 .max(Comparator.comparing(each -> each.attributes().lastAccessTime()));
         if (terminal.isEmpty()) {
             return Response.failed(user + " has no terminal on this node that accepts messages (mesg y)");

@@ -44,7 +44,7 @@ final class UserMessages {
                 && !isRefused(message.user());
     }
 
-    private boolean isSent(int key) {
+    boolean isSent(int key) {
         return records.of(key).isPresent();
     }
 

@@ -19,12 +19,12 @@ import org.corelink.console.Console;
 import org.corelink.feature.ending.KillPlan.Obstacle;
 import org.corelink.feature.ending.KillRule.Verdict;
 import org.corelink.feature.ending.KilledJob.Progress;
-import org.corelink.feature.job.Job;
-import org.corelink.feature.job.JobStatus;
-import org.corelink.feature.job.JobTracker;
-import org.corelink.feature.job.KillCommands;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.GpuProcess.Owner;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.KillCommands;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +60,7 @@ public class KillJobForm {
     public boolean isOffered(@Nullable JobStatus status) {
         return status != null
                 && !status.state().isOver()
+                && status.job().hasStarted()
                 && (isAdmin || status.job().user().equals(request.getRemoteUser()))
                 && status.job().gpus().stream()
                         .noneMatch(gpu -> simulated.contains(gpu.key().node()));

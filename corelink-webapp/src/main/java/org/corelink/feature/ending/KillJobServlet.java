@@ -19,10 +19,9 @@ import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
 import org.corelink.console.Console;
 import org.corelink.feature.ending.KillPlan.Obstacle;
-import org.corelink.feature.job.Job;
-import org.corelink.feature.job.JobRow;
-import org.corelink.feature.job.JobStatus;
-import org.corelink.feature.job.JobTracker;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.linux.RunningProcess;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.Impure;
@@ -59,7 +58,7 @@ final class KillJobServlet extends FormServlet {
         Optional<UnixAccount> account = console.get(Permission.class).account(request);
         Optional<Job> job = console.get(JobTracker.class).all().stream()
                 .map(JobStatus::job)
-                .filter(each -> each.id().equals(text(request, "job")))
+                .filter(each -> each.hasId(text(request, "job")))
                 .findFirst();
         if (job.isEmpty()) {
             redirect(request, response, "/jobs");
@@ -67,14 +66,14 @@ final class KillJobServlet extends FormServlet {
         }
         Attempt attempt = new Attempt(request, job.get());
         KillPlan plan = account.map(attempt::plan).orElse(KillPlan.blocked(Obstacle.FORBIDDEN));
-        String page = "/" + JobRow.link(job.get());
+        String page = "/" + job.get().address();
         if (plan.obstacle() == Obstacle.NO_PROCESS) {
             redirect(request, response, page + "&kill=ask");
         } else if (plan.obstacle() != null) {
             attempt.audit(null, "refused: " + EnumWords.spaced(plan.obstacle()));
             response.sendError(HttpServletResponse.SC_FORBIDDEN);
         } else if (problem.isPresent() || !console.get(Permission.class).isPasswordRecent(request)) {
-            String subject = "kill " + job.get().program();
+            String subject = "kill " + job.get().name();
             session.setAttribute(KillJobForm.QUESTION, PasswordQuestion.of(request, subject, problem.orElse(null)));
             redirect(request, response, page);
         } else {

@@ -14,9 +14,9 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.People;
 import org.corelink.console.Console;
 import org.corelink.console.Menu;
-import org.corelink.feature.job.JobStatus;
-import org.corelink.feature.job.JobTracker;
 import org.corelink.feature.manual.ManualPages;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
 

@@ -13,8 +13,8 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.People.Person;
 import org.corelink.console.Menu;
-import org.corelink.feature.job.Job;
 import org.corelink.gpu.Gpu;
+import org.corelink.job.cluster.Job;
 import org.corelink.web.Labels;
 import org.corelink.web.NodeAddress;
 
@@ -59,7 +59,7 @@ final class Places {
     static Stream<Place> runs(Stream<Job> runs) {
         return runs.map(run -> new Place(
                 "Jobs",
-                run.program(),
+                run.name(),
                 run.user() + ", " + run.gpus().size() + (run.gpus().size() == 1 ? " GPU" : " GPUs"),
                 run.slurmLabel(),
                 run.address()));

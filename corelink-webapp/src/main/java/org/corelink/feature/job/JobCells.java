@@ -11,17 +11,18 @@ import org.corelink.feature.job.JobEntry.State;
 import org.jspecify.annotations.Nullable;
 
 /** The cells of a row that change while a job runs. The page and its live updates show the same texts. */
-public record JobCells(String runtime, String utilization, String gpuMemory, String cpu, String ram) {
+public record JobCells(String waited, String runtime, String utilization, String gpuMemory, String cpu, String ram) {
     private static final long BYTES_PER_MIB = 1 << 20;
 
     public static JobCells of(JobEntry entry, Instant now) {
         Metrics metrics = entry.metrics();
         String missing = (entry.state().isActive() ? Cell.UNKNOWN : Cell.NONE).text();
+        boolean hasNoRuntime = entry.state().group() == State.RESERVED
+                || entry.queue() != null
+                || (entry.start() == null && entry.end() != null);
         return new JobCells(
-                text(
-                        entry.runtime(now),
-                        JobCells::duration,
-                        (entry.state().group() == State.RESERVED ? Cell.NONE : Cell.UNKNOWN).text()),
+                text(entry.waited(now), JobCells::duration, Cell.NONE.text()),
+                hasNoRuntime ? Cell.NONE.text() : text(entry.runtime(now), JobCells::duration, Cell.UNKNOWN.text()),
                 text(metrics.utilizationPercent(), percent -> percent + "%", missing),
                 text(metrics.gpuMemoryBytes(), JobCells::gigabytes, missing),
                 text(metrics.cpuCores(), Quantity::tenths, missing),
@@ -33,6 +34,7 @@ public record JobCells(String runtime, String utilization, String gpuMemory, Str
         Metrics metrics = entry.metrics();
         String missing = entry.state().isActive() ? Cell.UNKNOWN.text() : "-";
         return new JobCells(
+                text(entry.waited(now), JobCells::shortDuration, "-"),
                 text(entry.runtime(now), JobCells::shortDuration, missing),
                 text(metrics.utilizationPercent(), percent -> percent + "%", missing),
                 text(metrics.gpuMemoryBytes(), bytes -> Quantity.gib(bytes / BYTES_PER_MIB) + "G", missing),
@@ -55,15 +57,16 @@ public record JobCells(String runtime, String utilization, String gpuMemory, Str
         return Quantity.gib(bytes / BYTES_PER_MIB) + " GB";
     }
 
-    private static String duration(Duration runtime) {
+    /** {@code "8 s"}, {@code "12 min"} or {@code "4 h 12 min"}. */
+    static String duration(Duration runtime) {
         if (runtime.toHours() > 0) {
             return Quantity.duration(runtime.toSeconds()).text();
         }
-        return runtime.toMinutes() == 0 ? "<1 min" : runtime.toMinutes() + " min";
+        return runtime.toMinutes() == 0 ? runtime.toSeconds() + " s" : runtime.toMinutes() + " min";
     }
 
     /** From left to right. */
     public List<String> texts() {
-        return List.of(runtime, utilization, gpuMemory, cpu, ram);
+        return List.of(waited, runtime, utilization, gpuMemory, cpu, ram);
     }
 }

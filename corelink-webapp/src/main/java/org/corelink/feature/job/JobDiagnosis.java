@@ -5,9 +5,10 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
-import org.corelink.feature.job.Job.JobGpu;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.Unit;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.Job.JobGpu;
 import org.corelink.node.usage.GpuWait;
 import org.corelink.node.usage.GpuWait.Neighbor;
 import org.corelink.shared.EnumWords;
@@ -27,7 +28,7 @@ record JobDiagnosis(Job job, NodeId node, GpuWait facts) {
         List<JobGpu> gpus = gpus();
         String indexes = gpus.stream().map(gpu -> "" + gpu.key().gpu()).collect(Collectors.joining(", "));
         String place = job.hosts().size() > 1 ? " on " + gpus.getFirst().host() : "";
-        return job.user() + "'s " + job.program() + " uses " + (gpus.size() == 1 ? "GPU " : "GPUs ") + indexes + place
+        return job.user() + "'s " + job.name() + " uses " + (gpus.size() == 1 ? "GPU " : "GPUs ") + indexes + place
                 + " at " + facts.utilizationPercent() + "%. " + explanation();
     }
 

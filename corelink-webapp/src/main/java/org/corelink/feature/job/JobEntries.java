@@ -1,23 +1,33 @@
 package org.corelink.feature.job;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.feature.job.Job.JobGpu;
+import org.corelink.feature.job.JobEntry.Facts;
 import org.corelink.feature.job.JobEntry.Metrics;
 import org.corelink.feature.job.JobEntry.Place;
 import org.corelink.feature.job.JobEntry.QueueSlot;
 import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.reservation.NodeBookings;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.JobState;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.Job.JobGpu;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.RecordHead;
 import org.corelink.node.reservation.Reservation;
+import org.corelink.problem.DetailText;
 import org.corelink.web.NodePage;
 import org.jspecify.annotations.Nullable;
 
@@ -35,28 +45,48 @@ final class JobEntries {
         this.now = now;
     }
 
-    JobEntry of(JobStatus status) {
+    /** The rows of jobs. Queued ones get their positions on their nodes. */
+    Stream<JobEntry> of(List<JobStatus> jobs) {
+        Map<String, QueueSlot> slots = new HashMap<>();
+        Map<NodeId, Integer> lengths = new HashMap<>();
+        jobs.stream()
+                .filter(status -> status.state() == JobState.QUEUED)
+                .map(JobStatus::job)
+                .sorted(Comparator.comparing(Job::submitted))
+                .forEach(job -> slots.put(
+                        job.id(),
+                        new QueueSlot(lengths.merge(job.parts().getFirst().node(), 1, Integer::sum), 1)));
+        return jobs.stream().map(status -> of(status, slots.get(status.job().id())));
+    }
+
+    JobEntry of(JobStatus status, @Nullable QueueSlot slot) {
         Job job = status.job();
-        boolean isOver = status.state().isOver();
-        JobUsage usage = isOver ? JobUsage.UNKNOWN : JobUsage.of(view, job);
+        boolean isRunning = !status.state().isOver() && job.hasStarted();
+        JobUsage usage = isRunning ? JobUsage.of(view, job) : JobUsage.UNKNOWN;
         // The last values of an unreachable node say nothing about the present.
-        boolean isCurrent = !isOver && job.gpus().stream().allMatch(this::isAlive);
+        boolean isCurrent = isRunning && job.gpus().stream().allMatch(this::isAlive);
+        Duration waited = status.state() == JobState.QUEUED ? null : status.waited(now);
         return new JobEntry(
                 job.id(),
                 State.valueOf(status.state().name()),
                 job.user(),
                 job.isUserGuessed(),
-                job.program(),
-                JobRow.link(job),
+                job.name(),
+                job.address(),
                 places(job),
-                job.gpus().size(),
-                job.start(),
+                job.gpuCount(),
+                job.hasStarted() || status.end() == null ? job.start() : null,
                 status.end(),
                 isCurrent
                         ? new Metrics(job.utilization(), gpuMemory(job), usage.cpuCores(), usage.ramBytes())
                         : Metrics.NONE,
                 detail(status, usage),
-                null,
+                slot,
+                new Facts(
+                        job.shortId(),
+                        waited == null ? null : (Long) waited.toSeconds(),
+                        status.isResultUnknown(),
+                        job.isSuspended()),
                 status);
     }
 
@@ -72,6 +102,9 @@ final class JobEntries {
                     .gpus()
                     .add(gpu.key().gpu());
         }
+        job.parts().stream()
+                .filter(_ -> job.gpus().isEmpty())
+                .forEach(part -> places.put(part.node(), new Place(part.node(), part.host(), List.of())));
         return List.copyOf(places.values());
     }
 
@@ -87,33 +120,52 @@ final class JobEntries {
         return mebibytes * BYTES_PER_MIB;
     }
 
-    private static String detail(JobStatus status, JobUsage usage) {
+    private String detail(JobStatus status, JobUsage usage) {
         Optional<String> cause = status.suspects().stream()
                 .findFirst()
                 .map(suspect -> "Likely cause: " + suspect.evidence() + " (" + suspect.place() + ").");
-        String exit = status.exitText().isEmpty() ? "" : "Result: " + status.exitText() + ".";
+
         return switch (status.state()) {
-            case RUNNING -> usage.hasCause() ? usage.diagnosis() : "";
+            case QUEUED -> "";
+            case RUNNING -> progress(status, now).orElse(usage.hasCause() ? usage.diagnosis() : "");
             case STALLED -> cause.orElse("");
             case UNKNOWN -> status.unknownReason();
-            case FAILED -> exit.isEmpty() ? cause.orElse("") : exit;
-            case FINISHED, STOPPED -> exit;
+            case FAILED, FINISHED, STOPPED -> status.isResultUnknown() ? "" : "Result: " + status.resultText() + ".";
         };
     }
 
-    /** The queue and the reservations of a node. */
-    Stream<JobEntry> bookings(NodeView node) {
+    /** Why a running job doesn't get on; empty if it does. */
+    static Optional<String> progress(JobStatus status, Instant now) {
+        if (status.job().isSuspended()) {
+            return Optional.of(
+                    "Its processes are suspended, as after Ctrl-Z. It keeps its GPUs until it's resumed or killed.");
+        }
+        return Optional.ofNullable(status.progress().noProgressSince())
+                .map(since -> "No progress for " + DetailText.runtime(Duration.between(since, now)) + ".");
+    }
+
+    /**
+     * The reservations of a node, and its queue unless its records have that.
+     *
+     * @param used the GPUs of the jobs that are running
+     */
+    Stream<JobEntry> bookings(NodeView node, Set<Job.GpuKey> used) {
+        List<NodeBookings.Queued> queue = RecordHead.of(node).isPresent() ? List.of() : NodeBookings.queue(node);
         Stream<JobEntry> held = node.state().host().reservations().reservations().stream()
-                .filter(each -> each.isCurrent(now) && !each.isUnidentified() && !isListedAsJob(node, each))
+                .filter(each -> each.isCurrent(now) && !each.isUnidentified() && !isListedAsJob(node, each, used))
                 .map(each -> reserved(node, each, null));
         Stream<JobEntry> planned =
                 NodeBookings.planned(node).stream().map(each -> reserved(node, each.reservation(), each.start()));
-        return Stream.of(NodeBookings.queue(node).stream().map(each -> queued(node, each)), held, planned)
+        return Stream.of(queue.stream().map(each -> queued(node, each)), held, planned)
                 .flatMap(entries -> entries);
     }
 
     /** A scheduler's allocation gets a row of its own only while no process uses its GPUs. */
-    private static boolean isListedAsJob(NodeView node, Reservation reservation) {
+    private static boolean isListedAsJob(NodeView node, Reservation reservation, Set<Job.GpuKey> used) {
+        if (reservation.scheduler() == Reservation.Scheduler.CORELINK
+                && reservation.gpus().stream().anyMatch(gpu -> used.contains(new Job.GpuKey(node.id(), gpu)))) {
+            return true;
+        }
         return reservation.job()
                 && node.state().gpus().stream()
                         .filter(gpu -> reservation.gpus().contains(gpu.index()))
@@ -143,6 +195,7 @@ final class JobEntries {
                     case KUBERNETES -> "Held by Kubernetes.";
                 },
                 null,
+                Facts.NONE,
                 null);
     }
 
@@ -161,6 +214,7 @@ final class JobEntries {
                 Metrics.NONE,
                 queued.program().isEmpty() ? "The node didn't send details." : "",
                 new QueueSlot(queued.position(), queued.count()),
+                Facts.NONE,
                 null);
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.cluster.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param end when it finished, or when a reservation expires; null otherwise
  * @param detail why it is stalled or slow, or how it ended; may be empty
  * @param queue null unless it is queued
+ * @param facts what only a job's record tells
  * @param status null unless it is a job that this server tracks
  */
 public record JobEntry(
@@ -39,6 +41,7 @@ public record JobEntry(
         Metrics metrics,
         String detail,
         @Nullable QueueSlot queue,
+        Facts facts,
         @Nullable JobStatus status) {
     private static final int MAX_NAMED_NODES = 2;
 
@@ -69,6 +72,11 @@ public record JobEntry(
             };
         }
 
+        /** Whether a tab or search for that state lists this one. Failed jobs are also finished. */
+        public boolean isIn(State filter) {
+            return this == filter || group() == filter;
+        }
+
         /** Whether it has processes that use resources. */
         public boolean isActive() {
             return this == STALLED || group() == RUNNING;
@@ -92,6 +100,14 @@ public record JobEntry(
         static final Metrics NONE = new Metrics(null, null, null, null);
     }
 
+    /**
+     * @param shortId such as {@code ws2/17}; empty for none
+     * @param waitedSeconds for GPUs, until it started or ended; null if unknown, or while it is queued
+     */
+    public record Facts(String shortId, @Nullable Long waitedSeconds, boolean isResultUnknown, boolean isSuspended) {
+        public static final Facts NONE = new Facts("", null, false, false);
+    }
+
     /** So many equal commands, starting at this position in the queue. */
     public record QueueSlot(int position, int count) {}
 
@@ -104,10 +120,19 @@ public record JobEntry(
         return runtime.isNegative() ? Duration.ZERO : runtime;
     }
 
-    /** {@code "running"}, {@code "queued #2"} or {@code "queued #2-5"}. */
+    /** How long it waited or has waited for GPUs; null if unknown. */
+    public @Nullable Duration waited(Instant now) {
+        return queue != null
+                ? runtime(now)
+                : facts.waitedSeconds == null ? null : Duration.ofSeconds(facts.waitedSeconds);
+    }
+
+    /** {@code "running"}, {@code "ended"} for an unknown result, {@code "queued #2"} or {@code "queued #2-5"}. */
     public String stateText() {
         if (queue == null) {
-            return state.key();
+            return facts.isResultUnknown
+                    ? "ended"
+                    : facts.isSuspended && state == State.RUNNING ? "suspended" : state.key();
         }
         return state.key() + " #" + queue.position()
                 + (queue.count() == 1 ? "" : "-" + (queue.position() + queue.count() - 1));
@@ -142,7 +167,7 @@ public record JobEntry(
         if (end != null && state.group() == State.RESERVED) {
             times = (start == null ? "Until " : "From " + clock.apply(start) + " until ") + clock.apply(end) + ".";
         } else if (end != null) {
-            times = "Ended " + clock.apply(end) + ".";
+            times = "Ended " + clock.apply(end) + (facts.isResultUnknown ? ", result unknown." : ".");
         }
         return Stream.of(times, detail).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
     }

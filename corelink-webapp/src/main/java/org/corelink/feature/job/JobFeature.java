@@ -1,53 +1,108 @@
 package org.corelink.feature.job;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.api.Route;
 import org.corelink.cluster.ClusterState.FoundProblem;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
-import org.corelink.console.Console;
+import org.corelink.cluster.NodeView;
+import org.corelink.console.ConsoleGossip;
 import org.corelink.feature.Feature;
+import org.corelink.gossip.NodeId;
+import org.corelink.gossip.Payload;
 import org.corelink.history.EventKind;
 import org.corelink.history.EventLog.EventDetails;
 import org.corelink.history.EventRecorder;
-import org.corelink.linux.Uptime;
+import org.corelink.job.cluster.EarlierJobs;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobCache;
+import org.corelink.job.cluster.JobExchange;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.Suspect;
+import org.corelink.job.local.JobRecorder;
 import org.corelink.node.Detail;
 import org.corelink.node.HostReading;
-import org.corelink.node.machine.KernelLog;
 import org.corelink.shared.Impure;
+import org.corelink.shared.TaskThread;
 import org.corelink.web.StalledProgram;
 
-/** Finds jobs, and reports those that stall or fail. */
+/** Records this node's jobs, exchanges records with other nodes, and reports jobs that stall or fail. */
 @Impure
 public final class JobFeature implements Feature {
+    /** Messages beyond this many are dropped like lost packets, and asked for again. */
+    private static final int MAX_WAITING_MESSAGES = 512;
+
     private final JobTracker tracker = new JobTracker();
     private final EarlierJobs simulated = new EarlierJobs();
+    private final TaskThread messages = new TaskThread("job-exchange");
+    private final Semaphore room = new Semaphore(MAX_WAITING_MESSAGES);
     private final EventRecorder events;
+    private final JobExchange exchange;
 
     // Both are empty if this node neither publishes nor stores anything about its users.
-    private final Optional<LocalJobs> local;
-    private final Optional<JobStore> store;
+    private final Optional<JobRecorder> recorder;
+    private final Optional<JobCache> cache;
 
-    /** {@code people} is whether this node publishes its users. */
-    public JobFeature(Console console, Path data, boolean people) {
-        Optional<KernelLog> kernel = console.find(KernelLog.class);
-        local = people ? Optional.of(console.add(LocalJobs.class, localJobs(kernel))) : Optional.empty();
-        store = people ? Optional.of(new JobStore(data, tracker)) : Optional.empty();
-        events = console.get(EventRecorder.class);
-        console.add(JobTracker.class, tracker);
-        console.add(
-                StalledProgram.Source.class,
-                () -> tracker.runs().stream()
-                        .flatMap(job -> job.stalled().stream())
-                        .toList());
+    /** @param recorder empty with {@code --people no} */
+    public JobFeature(
+            Path data,
+            NodeId self,
+            String name,
+            Optional<JobRecorder> recorder,
+            EventRecorder events,
+            ConsoleGossip gossip) {
+        this.recorder = recorder;
+        this.events = events;
+        recorder.ifPresent(own -> tracker.replicas().useOwn(self, name, own.records()));
+        cache = recorder.map(own ->
+                new JobCache(data, tracker, self, part -> own.adopt(part.record(), part.lastOnline()), Instant.now()));
+        exchange = new JobExchange(
+                ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE),
+                recorder.map(JobRecorder::records),
+                tracker.replicas(),
+                gossip::sendTo);
     }
 
-    private static LocalJobs localJobs(Optional<KernelLog> kernel) {
-        return new LocalJobs(process -> new KernelWatch(
-                process, pid -> kernel.map(log -> log.about(pid)).orElse("")));
+    public JobTracker tracker() {
+        return tracker;
+    }
+
+    /** The stalled jobs, for lists of GPUs. */
+    public List<StalledProgram> stalled() {
+        return tracker.runs().stream()
+                .filter(JobStatus::isStalled)
+                .map(JobFeature::stalled)
+                .toList();
+    }
+
+    private static StalledProgram stalled(JobStatus status) {
+        Job job = status.job();
+        Suspect suspect = status.suspects().getFirst();
+        Set<String> waiting = job.gpus().stream()
+                .map(Job.JobGpu::key)
+                .filter(gpu -> !(gpu.node().equals(suspect.node()) && Objects.equals(gpu.gpu(), suspect.gpu())))
+                .map(gpu -> gpu.node() + "/" + gpu.gpu())
+                .collect(Collectors.toSet());
+        return new StalledProgram(
+                job.user(),
+                job.name(),
+                job.address(),
+                Objects.requireNonNull(status.stalledSince()),
+                suspect.node(),
+                suspect.gpu(),
+                suspect.gpu() == null ? suspect.host() : suspect.host() + " GPU " + suspect.gpu(),
+                suspect.evidence(),
+                waiting);
     }
 
     @Override
@@ -57,25 +112,32 @@ public final class JobFeature implements Feature {
 
     @Override
     public HostReading published(HostReading host) {
-        return local.map(jobs -> jobs.addTo(host)).orElse(host);
+        return exchange.addTo(recorder.map(own -> own.addTo(host)).orElse(host));
+    }
+
+    @Override
+    public void onDirect(NodeId from, Payload data) {
+        if (room.tryAcquire()) {
+            messages.run("Exchanging job records", () -> {
+                room.release();
+                exchange.onMessage(from, data, Instant.now());
+            });
+        }
     }
 
     @Override
     public void look(ClusterView view, Moment now) {
-        local.ifPresent(jobs -> view.self()
-                .map(node -> node.state().gpus())
-                .filter(jobs::isNeeded)
-                .ifPresent(gpus -> jobs.update(gpus, Uptime.now().toSeconds())));
+        recorder.ifPresent(own -> view.self().map(NodeView::state).ifPresent(own::update));
         simulated.update(tracker, view, now);
         events.add(tracker.look(view, now).stream()
                 .flatMap(job -> job.newsOfFailure().stream().map(cause -> failure(job, cause)))
                 .toList());
-        store.ifPresent(file -> file.saveIfDue(now.nanos()));
+        exchange.tick(now.time());
+        cache.ifPresent(file -> file.saveIfDue(now.nanos()));
     }
 
     private static EventDetails failure(JobStatus status, Suspect cause) {
-        Detail job =
-                new Detail.FailedJob(status.job().user(), status.job().program(), status.duration(), cause.cause());
+        Detail job = new Detail.FailedJob(status.job().user(), status.job().name(), status.duration(), cause.cause());
         List<Integer> gpus = cause.gpu() == null ? List.of() : List.of(cause.gpu());
         return EventDetails.of(EventKind.RUN_FAILED, cause.node(), cause.host(), gpus, job);
     }
@@ -87,7 +149,7 @@ public final class JobFeature implements Feature {
 
     @Override
     public void close() {
-        store.ifPresent(JobStore::close);
-        local.ifPresent(LocalJobs::close);
+        messages.close();
+        cache.ifPresent(JobCache::close);
     }
 }

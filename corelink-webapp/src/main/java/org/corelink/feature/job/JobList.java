@@ -3,19 +3,25 @@ package org.corelink.feature.job;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.feature.job.JobEntry.State;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.JobTracker;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The jobs, queues and reservations of the cluster at one time.
  *
  * @param unlisted nodes that may have more jobs
+ * @param period in which its finished jobs ended
  */
-public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> unlisted) {
+public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> unlisted, JobPeriod period) {
     /** Queues in their order, and everything else with the newest first. */
     private static final Comparator<JobEntry> ORDER = Comparator.comparing(
                     (JobEntry entry) -> entry.state().group())
@@ -23,16 +29,21 @@ public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> u
             .thenComparing(JobList::lastChange, Comparator.reverseOrder())
             .thenComparing(JobEntry::id);
 
-    public static JobList of(List<JobStatus> jobs, ClusterView view, Instant now) {
+    public static JobList of(JobTracker tracker, JobPeriod period, ClusterView view, Instant now) {
+        List<JobStatus> jobs = tracker.all(period.length());
+        Set<Job.GpuKey> used = jobs.stream()
+                .filter(status -> !status.state().isOver())
+                .flatMap(status -> status.job().gpus().stream())
+                .map(Job.JobGpu::key)
+                .collect(Collectors.toSet());
         JobEntries rows = new JobEntries(view, now);
         Stream<JobEntry> bookings =
-                view.nodes().stream().filter(NodeView::isAlive).flatMap(rows::bookings);
+                view.nodes().stream().filter(NodeView::isAlive).flatMap(node -> rows.bookings(node, used));
         return new JobList(
                 now,
-                Stream.concat(jobs.stream().map(rows::of), bookings)
-                        .sorted(ORDER)
-                        .toList(),
-                UnlistedNode.of(view));
+                Stream.concat(rows.of(jobs), bookings).sorted(ORDER).toList(),
+                UnlistedNode.of(view, tracker.replicas(), now.minus(period.length())),
+                period);
     }
 
     private static Instant lastChange(JobEntry entry) {
@@ -48,13 +59,14 @@ public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> u
                         .filter(filter)
                         .sorted(Comparator.comparing(entry -> !entry.isOf(reader)))
                         .toList(),
-                unlisted);
+                unlisted,
+                period);
     }
 
-    /** The number of jobs or reservations in a {@linkplain State#group group}. Each queued command counts. */
+    /** The number of jobs or reservations that are {@linkplain State#isIn in a state}. Each queued command counts. */
     public int count(State group) {
         return entries.stream()
-                .filter(entry -> entry.state().group() == group)
+                .filter(entry -> entry.state().isIn(group))
                 .mapToInt(entry -> entry.queue() == null ? 1 : entry.queue().count())
                 .sum();
     }

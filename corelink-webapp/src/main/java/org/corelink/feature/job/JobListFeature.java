@@ -17,6 +17,7 @@ import org.corelink.console.Console;
 import org.corelink.console.ConsoleFacts;
 import org.corelink.console.Menu;
 import org.corelink.feature.Feature;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.live.JobChannel;
 import org.corelink.shared.Impure;
 
@@ -61,8 +62,8 @@ public final class JobListFeature implements Feature {
         long now = System.nanoTime();
         if (now - pushedNanos >= INTERVAL) {
             pushedNanos = now;
-            byte[] update =
-                    feed.advance(JobList.of(console.get(JobTracker.class).all(), console.view(), Instant.now()));
+            byte[] update = feed.advance(
+                    JobList.of(console.get(JobTracker.class), JobPeriod.HOUR, console.view(), Instant.now()));
             console.find(JobChannel.class).ifPresent(channel -> channel.sendJobs(update));
         }
     }

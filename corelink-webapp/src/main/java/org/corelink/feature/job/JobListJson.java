@@ -11,6 +11,7 @@ import org.corelink.feature.job.JobEntry.QueueSlot;
 import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.job.UnlistedNode.Reason;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.cluster.JobStatus;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
@@ -24,6 +25,7 @@ public final class JobListJson {
 
     public static byte[] write(JobList list, ClusterView view) {
         return JsonFields.document(json -> json.text("time", list.time())
+                .text("period", list.period().key())
                 .objects("jobs", list.entries(), (fields, entry) -> write(fields, entry, view))
                 .objects("unlistedNodes", list.unlisted(), JobListJson::write));
     }
@@ -41,7 +43,14 @@ public final class JobListJson {
                 .text("end", entry.end())
                 .number("utilizationPercent", entry.metrics().utilizationPercent())
                 .number("gpuMemoryBytes", entry.metrics().gpuMemoryBytes())
-                .text("detail", entry.detail());
+                .text("detail", entry.detail())
+                .text("shortId", entry.facts().shortId())
+                .number("waitedSeconds", entry.facts().waitedSeconds());
+        if (entry.end() != null && entry.state().group() == State.FINISHED) {
+            json.flag("resultKnown", !entry.facts().isResultUnknown());
+        } else if (entry.state().isActive()) {
+            json.flag("suspended", entry.facts().isSuspended());
+        }
         if (entry.queue() != null) {
             json.number("queuePosition", entry.queue().position())
                     .number("queuedCommands", entry.queue().count());
@@ -55,12 +64,13 @@ public final class JobListJson {
         json.text("jobId", status.job().jobId())
                 .text("stalledSince", status.stalledSince())
                 .number("restarts", status.job().restarts());
+        RunsJson.writeRecord(json, status);
         if (status.exit() instanceof ExitReason.Code(int code)) {
             json.number("exitCode", code);
         } else if (status.exit() instanceof ExitReason.Signal(int number)) {
             json.number("exitSignal", number);
         }
-        if (!status.state().isOver()) {
+        if (!status.state().isOver() && status.job().hasStarted()) {
             JobUsage.of(view, status.job()).write(json);
         }
     }
@@ -88,7 +98,8 @@ public final class JobListJson {
                         .toList(),
                 json.list("unlistedNodes", JsonObject.class).stream()
                         .map(JobListJson::unlisted)
-                        .toList());
+                        .toList(),
+                json.text("period").flatMap(JobPeriod::of).orElse(JobPeriod.HOUR));
     }
 
     private static JobEntry entry(JsonObject json) {
@@ -119,6 +130,11 @@ public final class JobListJson {
                         .map(position -> new QueueSlot(
                                 position, whole(json, "queuedCommands").orElse(1)))
                         .orElse(null),
+                new JobEntry.Facts(
+                        json.text("shortId").orElse(""),
+                        json.number("waitedSeconds").orElse(null),
+                        Boolean.FALSE.equals(json.fields().get("resultKnown")),
+                        json.flag("suspended")),
                 null);
     }
 

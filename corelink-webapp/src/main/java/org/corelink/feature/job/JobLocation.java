@@ -2,6 +2,7 @@ package org.corelink.feature.job;
 
 import java.util.List;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.cluster.JobStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 record JobOrder(String column, boolean isDescending) {
     private static final Set<String> TEXTS = Set.of("state", "user", "name", "node");
-    private static final Set<String> NUMBERS = Set.of("gpus", "runtime", "util", "vram", "cpu", "ram");
+    private static final Set<String> NUMBERS = Set.of("gpus", "waited", "runtime", "util", "vram", "cpu", "ram");
 
     /** Parses {@code user} or {@code -util}. Anything else is the default order. */
     static JobOrder parse(String text) {
@@ -53,7 +53,8 @@ record JobOrder(String column, boolean isDescending) {
             case "user" -> by(entry -> entry.user().toLowerCase(Locale.ROOT));
             case "name" -> by(entry -> entry.name().toLowerCase(Locale.ROOT));
             case "node" -> by(JobEntry::placeText);
-            case "runtime" -> by(entry -> entry.runtime(now));
+            case "waited" -> by(entry -> entry.waited(now));
+            case "runtime" -> by(entry -> entry.queue() == null ? entry.runtime(now) : null);
             default -> by(entry -> JobSearch.number(entry, column));
         };
     }

@@ -8,23 +8,35 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Quantity;
 import org.corelink.console.Console;
-import org.corelink.feature.job.Job.GpuKey;
-import org.corelink.feature.job.Job.JobGpu;
+import org.corelink.gpu.GpuMetric;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobSummary;
+import org.corelink.job.cluster.Job.GpuKey;
+import org.corelink.job.cluster.Job.JobGpu;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.KillCommands;
+import org.corelink.job.cluster.Suspect;
 import org.corelink.web.NodePage;
 import org.corelink.web.ReaderZone;
 import org.jspecify.annotations.Nullable;
 
-/** A run: its power, its GPUs, the cause of a stop and the next step. User, program, start and job are in the address. */
+/** A job: its result or progress, its charts and GPUs, the cause of a stall or failure, and the next step. */
 @Named
 @RequestScoped
 public class JobPage {
@@ -32,6 +44,7 @@ public class JobPage {
     private static final int MOST_GPUS = 64;
 
     private static final int MOST_COMMANDS = 8;
+    private static final long MIB_PER_GB = 1_024;
 
     /** A text in the middle has no room in this part of the width. */
     private static final double EDGE = 0.1;
@@ -44,28 +57,56 @@ public class JobPage {
     private final @Nullable JobRow line;
     private final JobUsage usage;
     private final @Nullable JobCells cells;
+    private final boolean hasId;
+    private final String reader;
+    private final Instant now = Instant.now();
+    private final JobHistory.Samples samples;
 
     @Inject
     public JobPage(Console console, HttpServletRequest request) {
         JobTracker tracker = console.get(JobTracker.class);
-        user = Objects.requireNonNullElse(request.getParameter("user"), "");
+        hasId = request.getParameter("id") != null;
         program = Objects.requireNonNullElse(request.getParameter("program"), "");
-        isOwn = user.equals(request.getRemoteUser());
+        reader = Objects.requireNonNullElse(request.getRemoteUser(), "");
         zone = new ReaderZone(request);
-        status = JobRow.find(tracker.all().stream(), request::getParameter).orElse(null);
-        line = status == null ? null : JobRow.of(status, console.get(EnergySource.class)::energy, zone, Instant.now());
-        ClusterView view = console.view();
-        Optional<JobStatus> active =
-                Optional.ofNullable(status).filter(each -> !each.state().isOver());
-        usage = active.map(each -> JobUsage.of(view, each.job())).orElse(JobUsage.UNKNOWN);
-        cells = active.map(new JobEntries(view, Instant.now())::of)
-                .map(entry -> JobCells.of(entry, Instant.now()))
+        String id = Objects.requireNonNullElse(request.getParameter("id"), "");
+        status = tracker.all().stream()
+                .filter(each -> each.job().hasId(id))
+                .findFirst()
+                .or(() -> JobRow.find(tracker.all(JobPeriod.ALL.length()).stream(), request::getParameter))
                 .orElse(null);
+        user = status == null
+                ? Objects.requireNonNullElse(request.getParameter("user"), "")
+                : status.job().user();
+        isOwn = user.equals(reader);
+        samples = status == null || !status.job().hasStarted()
+                ? new JobHistory.Samples(now, now, Map.of())
+                : console.get(JobHistory.class)
+                        .of(keys(status), status.job().start(), Objects.requireNonNullElse(status.end(), now), now);
+        line = status == null ? null : JobRow.of(status, console.get(EnergySource.class)::energy, zone, now);
+        ClusterView view = console.view();
+        Optional<JobStatus> active = Optional.ofNullable(status)
+                .filter(each -> !each.state().isOver() && each.job().hasStarted());
+        usage = active.map(each -> JobUsage.of(view, each.job())).orElse(JobUsage.UNKNOWN);
+        cells = active.map(each -> new JobEntries(view, now).of(each, null))
+                .map(entry -> JobCells.of(entry, now))
+                .orElse(null);
+    }
+
+    /** Its GPUs, and those that it has lost and that are suspected. */
+    private static List<GpuKey> keys(JobStatus status) {
+        return Stream.concat(
+                        status.suspects().stream()
+                                .filter(each -> each.gpu() != null)
+                                .map(each -> new GpuKey(each.node(), Objects.requireNonNull(each.gpu()))),
+                        status.job().gpus().stream().map(JobGpu::key))
+                .distinct()
+                .toList();
     }
 
     /** Without a run in the address, the page of usage lists all. */
     public void answer() throws IOException {
-        if (user.isEmpty()) {
+        if (user.isEmpty() && !hasId) {
             FacesContext.getCurrentInstance().getExternalContext().redirect("usage");
         }
     }
@@ -84,14 +125,14 @@ public class JobPage {
     }
 
     public String getEncodedProgram() {
-        return URLEncoder.encode(getProgram(), StandardCharsets.UTF_8);
+        return URLEncoder.encode(status == null ? program : status.job().program(), StandardCharsets.UTF_8);
     }
 
     public String getProgram() {
-        return status == null ? program : status.job().program();
+        return status == null ? program : status.job().name();
     }
 
-    /** The run; null if it ended more than an hour ago. */
+    /** Null if the job wasn't found. */
     public @Nullable JobRow getLine() {
         return line;
     }
@@ -103,7 +144,7 @@ public class JobPage {
 
     /** Relative URL of this page, without the confirmation of Kill. */
     public String getLink() {
-        return JobRow.link(status().job());
+        return status().job().address();
     }
 
     public JobUsage getUsage() {
@@ -119,10 +160,71 @@ public class JobPage {
         return Objects.requireNonNull(status);
     }
 
-    /** The power of all its GPUs. */
-    public PowerPlot getPower() {
-        PowerCurve power = status().power();
-        return PowerPlot.of(power.of(power.gpus()));
+    /** Utilization, GPU memory and power of its GPUs, as far as they are known. */
+    public List<JobChart> getCharts() {
+        Set<GpuKey> gpus = samples.gpus().keySet();
+        List<@Nullable Integer> memory = samples.combined(gpus, GpuMetric.MEMORY_USED, false);
+        return Stream.of(
+                        JobChart.of(
+                                "util",
+                                samples.combined(gpus, GpuMetric.UTILIZATION, true),
+                                100,
+                                percent -> percent + "%"),
+                        JobChart.of("vram", memory, JobChart.top(memory, MIB_PER_GB), mib -> mib / MIB_PER_GB + " GB"),
+                        power(gpus))
+                .filter(chart -> !chart.line().isEmpty())
+                .toList();
+    }
+
+    private JobChart power(Collection<GpuKey> gpus) {
+        List<@Nullable Integer> watts = samples.combined(gpus, GpuMetric.POWER, false);
+        return JobChart.of("power", watts, JobChart.top(watts, 10), Quantity::watts);
+    }
+
+    /** How many nodes the charts leave out. */
+    public int getUncharted() {
+        return Math.max(0, status().job().hosts().size() - JobHistory.MAX_NODES);
+    }
+
+    /** Empty unless it went through a queue. */
+    public String getWaited() {
+        Duration waited = status().waited(now);
+        return waited == null ? "" : JobCells.duration(waited);
+    }
+
+    /** Why a running job doesn't get on; empty if it does. */
+    public String getProgress() {
+        return JobEntries.progress(status(), now).orElse("");
+    }
+
+    /** A finished job's totals, by the keys of their labels; empty if it was never measured. */
+    public List<Map.Entry<String, String>> getSummary() {
+        JobSummary summary = status().job().summary();
+        return summary.seconds() == 0
+                ? List.of()
+                : List.of(
+                        Map.entry("util", known(summary.utilizationPercent(), percent -> Math.round(percent) + "%")),
+                        Map.entry("vram", known(summary.peakGpuMemoryMiB(), JobUsage::memory)),
+                        Map.entry("ram", known(summary.peakRamMiB(), JobUsage::memory)),
+                        Map.entry(
+                                "throttled",
+                                known(
+                                        summary.throttledSeconds(),
+                                        seconds -> JobCells.duration(Duration.ofSeconds(seconds)))));
+    }
+
+    private static <T> String known(@Nullable T value, Function<T, String> format) {
+        return value == null ? Cell.UNKNOWN.text() : format.apply(value);
+    }
+
+    /** Only on the job's own node, for its owner and root; null otherwise. */
+    public JobRecord.@Nullable JobCommand getCommand() {
+        boolean maySee = reader.equals("root") || (isOwn && !isUserGuessed());
+        return status().job().parts().stream()
+                .map(part -> part.record().command())
+                .filter(command -> maySee && command != null)
+                .findFirst()
+                .orElse(null);
     }
 
     /** The sum of its GPUs now; empty if unknown. */
@@ -137,20 +239,22 @@ public class JobPage {
     }
 
     /**
-     * The moment at which it stopped, in the drawings.
+     * The moment at which it stalled, in the drawings.
      *
      * @param place {@code "64.2%"} of their width
      * @param side {@code start}, {@code middle} or {@code end}: where its text begins, so that it has room
      */
     public record Stop(String place, String side) {}
 
-    /** Null if it works. */
+    /** Null unless it is stalled. */
     public @Nullable Stop getStop() {
-        Instant stop = status().end() == null ? status().stalledSince() : status().end();
+        Instant stop = status().stalledSince();
         if (stop == null) {
             return null;
         }
-        double place = PowerPlot.place(stop, status().power());
+        double length =
+                Math.max(1, Duration.between(samples.start(), samples.end()).toSeconds());
+        double place = Math.clamp(Duration.between(samples.start(), stop).toSeconds() / length, 0, 1);
         return new Stop(
                 String.format(Locale.ROOT, "%.1f%%", 100 * place),
                 place < EDGE ? "start" : place > 1 - EDGE ? "end" : "middle");
@@ -158,7 +262,11 @@ public class JobPage {
 
     /** When the drawings begin. */
     public String getStart() {
-        return String.valueOf(zone.localise(Quantity.time(status().power().start())));
+        return String.valueOf(zone.localise(Quantity.time(samples.start())));
+    }
+
+    public String getEnd() {
+        return String.valueOf(zone.localise(Quantity.time(samples.end())));
     }
 
     /** Commands that end it, for its user, while it stands still. */
@@ -177,7 +285,7 @@ public class JobPage {
      * @param isCause whether it may stop the run, or has made it fail
      */
     public record GpuLine(
-            String link, String place, boolean isCause, PowerPlot plot, String utilization, String power) {}
+            String link, String place, boolean isCause, JobChart plot, String utilization, String power) {}
 
     /** Its GPUs, those first that may stop it. */
     public List<GpuLine> getGpus() {
@@ -210,7 +318,7 @@ public class JobPage {
                 NodePage.address(key.node(), key.gpu()),
                 host + ", GPU " + key.gpu(),
                 isCause,
-                PowerPlot.of(status().power().of(List.of(key))),
+                power(List.of(key)),
                 running == null ? Cell.NONE.text() : text(running.utilization(), "%"),
                 running == null ? Cell.NONE.text() : text(running.watts(), " W"));
     }

@@ -2,6 +2,7 @@ package org.corelink.feature.job;
 
 import java.util.List;
 import org.corelink.api.Route;
+import org.corelink.job.cluster.JobTracker;
 
 /** The API resources for jobs. */
 public record JobResources(JobTracker tracker) {

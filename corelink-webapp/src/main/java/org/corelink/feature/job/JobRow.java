@@ -14,9 +14,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
-import org.corelink.feature.job.Job.GpuKey;
 import org.corelink.history.readings.HistoryPeriod;
 import org.corelink.history.readings.StoredReadings.GpuEnergy;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.Job.GpuKey;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.Suspect;
 import org.corelink.web.NodePage;
 import org.corelink.web.ReaderZone;
 import org.jspecify.annotations.Nullable;
@@ -26,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param address of its page
  * @param since when it started
- * @param energy of its GPUs since then; a GPU with other programs counts as a whole
- * @param state {@code working}, {@code stalled}, {@code unknown}, {@code ended}, {@code stopped} or {@code failed}
+ * @param energy as measured. Without a summary, that of its whole GPUs according to the history
+ * @param state {@code queued}, {@code working}, {@code suspended}, {@code stalled}, {@code unknown}, {@code ended}, {@code resultless},
+ *     {@code stopped} or {@code failed}
  * @param changed when it stalled or ended; empty if it works
  * @param length how long it took, or has taken
  * @param waiting number of GPUs that wait, of all
@@ -54,7 +58,10 @@ public record JobRow(
     private static final Duration SAME_START = Duration.ofMinutes(5);
 
     public boolean isRunning() {
-        return state.equals("working") || state.equals("stalled") || state.equals("unknown");
+        return state.equals("working")
+                || state.equals("suspended")
+                || state.equals("stalled")
+                || state.equals("unknown");
     }
 
     /** {@code "ws1 GPU 3"}, {@code "ws1, ws2"}, or {@code "8 nodes"}. */
@@ -80,18 +87,21 @@ public record JobRow(
         Instant changed = end == null ? status.stalledSince() : end;
         Integer utilization = run.utilization();
         return new JobRow(
-                run.program(),
+                run.name(),
                 run.slurmLabel(),
                 run.address(),
                 time(run.start(), zone),
-                run.gpus().size(),
+                run.gpuCount(),
                 run.hosts(),
                 utilization == null ? Cell.UNKNOWN.text() : utilization + "%",
                 energy(run, energies, Objects.requireNonNullElse(end, now)),
                 state(status),
                 changed == null ? "" : time(changed, zone),
-                end == null ? Quantity.age(Duration.between(run.start(), now).toSeconds()) : status.length(),
-                status.waiting() + " of " + status.all(),
+                run.hasStarted()
+                        ? JobCells.duration(
+                                end == null ? Duration.between(run.start(), now).abs() : status.duration())
+                        : Cell.NONE.text(),
+                status.progress().waiting() + " of " + status.progress().all(),
                 run.gpus().size() == 1
                         ? run.gpus().getFirst().host() + " GPU "
                                 + run.gpus().getFirst().key().gpu()
@@ -106,11 +116,6 @@ public record JobRow(
                         .toList());
     }
 
-    /** The URL of a job's page with its ID, which tells it from a rerun in the same minute. Other nodes ignore the ID. */
-    public static String link(Job job) {
-        return job.address() + "&id=" + job.id();
-    }
-
     /** Whether its user should look at it. */
     public static boolean isWrong(JobStatus status) {
         return status.isStalled() || status.failure().isPresent();
@@ -118,8 +123,8 @@ public record JobRow(
 
     private static String state(JobStatus status) {
         return switch (status.state()) {
-            case RUNNING -> "working";
-            case FINISHED -> "ended";
+            case RUNNING -> status.job().isSuspended() ? "suspended" : "working";
+            case FINISHED -> status.isResultUnknown() ? "resultless" : "ended";
             default -> status.state().key();
         };
     }
@@ -134,7 +139,11 @@ public record JobRow(
     }
 
     private static String energy(Job run, Function<HistoryPeriod, List<GpuEnergy>> energies, Instant end) {
-        if (!run.start().isBefore(end)) {
+        Double measured = run.summary().energyWattHours();
+        if (measured != null) {
+            return Quantity.energy(measured / 1_000);
+        }
+        if (!run.hasStarted() || run.start().plus(Duration.ofMinutes(1)).isAfter(end)) {
             return Cell.NONE.text();
         }
         Set<GpuKey> used = run.gpus().stream().map(Job.JobGpu::key).collect(Collectors.toSet());
@@ -153,12 +162,12 @@ public record JobRow(
         Instant start = start(parameters.apply("since"));
         String job = Objects.requireNonNullElse(parameters.apply("job"), "");
         String number = Objects.requireNonNullElse(parameters.apply("run"), "");
-        List<JobStatus> ofUser = runs.filter(each -> each.job().user().equals(parameters.apply("user")))
-                .toList();
-        Optional<JobStatus> exact = ofUser.stream()
-                .filter(each -> each.job().id().equals(parameters.apply("id")))
-                .findFirst();
-        return exact.or(() -> ofUser.stream()
+        String id = Objects.requireNonNullElse(parameters.apply("id"), "");
+        List<JobStatus> all = runs.toList();
+        Optional<JobStatus> exact =
+                all.stream().filter(each -> each.job().hasId(id)).findFirst();
+        return exact.or(() -> all.stream()
+                .filter(each -> each.job().user().equals(parameters.apply("user")))
                 .filter(each -> each.job().matches(parameters.apply("program"), number))
                 .filter(each -> job.isEmpty() || each.job().slurmLabel().equals(job))
                 .filter(each -> start == null || distance(each, start).compareTo(SAME_START) <= 0)
@@ -166,7 +175,7 @@ public record JobRow(
     }
 
     private static Duration distance(JobStatus status, Instant start) {
-        return Duration.between(start, status.job().start()).abs();
+        return Duration.between(start, status.job().processStart()).abs();
     }
 
     private static @Nullable Instant start(@Nullable String text) {

@@ -51,13 +51,18 @@ public final class JobSearch {
         if (keyed.matches()) {
             return keyed(keyed.group(1), keyed.group(2), keyed.group(3).replace("\"", ""));
         }
+        if (word.equals("suspended") || word.equals("ended")) {
+            return entry -> entry.stateText().equals(word)
+                    || texts(entry).anyMatch(each -> lower(each).contains(word));
+        }
         if (word.equals("mine")) {
             return entry -> entry.isOf(reader);
         }
         String text = word.replace("\"", "");
         return isState(word)
                 ? inState(word)
-                : entry -> texts(entry).anyMatch(each -> lower(each).contains(text));
+                : entry -> hasId(entry, text)
+                        || texts(entry).anyMatch(each -> lower(each).contains(text));
     }
 
     private static Predicate<JobEntry> keyed(String key, String operator, String value) {
@@ -125,9 +130,21 @@ public final class JobSearch {
         return value == null ? null : (Double) (value.doubleValue() / (key.endsWith("ram") ? BYTES_PER_GB : 1));
     }
 
+    /** {@code ws2/17}, or {@code 17} on any node. */
+    private static boolean hasId(JobEntry entry, String text) {
+        String id = lower(entry.facts().shortId());
+        return id.equals(text) || id.endsWith("/" + text);
+    }
+
     private static Stream<String> texts(JobEntry entry) {
         String slurmId = entry.status() == null ? "" : entry.status().job().jobId();
-        return Stream.concat(Stream.of(entry.user(), entry.name(), slurmId), hosts(entry));
+        return Stream.concat(
+                Stream.of(
+                        entry.user(),
+                        entry.name(),
+                        entry.status() == null ? "" : entry.status().job().program(),
+                        slurmId),
+                hosts(entry));
     }
 
     private static Stream<String> hosts(JobEntry entry) {

@@ -12,6 +12,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.Unit;
+import org.corelink.job.cluster.Job;
 import org.corelink.node.usage.GpuWait;
 import org.corelink.node.usage.GpuWait.Cause;
 import org.corelink.node.usage.JobLoad;
@@ -48,7 +49,7 @@ public final class JobUsage {
             parts.addAll(loads);
             for (JobLoad load : loads) {
                 GpuWait wait = load.gpuWait();
-                if (wait != null) {
+                if (wait != null && !job.isSuspended()) {
                     diagnoses.add(new JobDiagnosis(job, id, wait));
                 }
             }

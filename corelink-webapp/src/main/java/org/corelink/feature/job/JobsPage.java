@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -26,17 +27,21 @@ import org.corelink.console.ConsoleFacts;
 import org.corelink.feature.job.JobEntry.Place;
 import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.job.UnlistedNode.Reason;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.shared.Impure;
 import org.corelink.web.NodePage;
 import org.corelink.web.ReaderZone;
 import org.jspecify.annotations.Nullable;
 
-/** The Jobs tab. The URL has the search, the state, the sort order and the page. */
+/** The Jobs tab. The URL has the search, the state, the period, the sort order and the page. */
 @Named
 @RequestScoped
 @Impure
 public class JobsPage {
     private static final int PAGE_SIZE = 100;
+    private static final int NEAR_PAGES = 10;
+    private static final List<State> TABS =
+            List.of(State.RUNNING, State.STALLED, State.QUEUED, State.RESERVED, State.FINISHED, State.FAILED);
 
     private final HttpServletRequest request;
     private final String boot;
@@ -47,6 +52,8 @@ public class JobsPage {
     private final String state;
     private final JobOrder order;
     private final int page;
+    private final JobPeriod period;
+    private final int layout;
     private final List<Row> rows;
     private String fault = "";
 
@@ -55,16 +62,21 @@ public class JobsPage {
         this.request = request;
         boot = console.get(ConsoleFacts.class).boot();
         view = console.view();
-        all = JobList.of(console.get(JobTracker.class).all(), view, Instant.now());
+        period = JobPeriod.of(parameter("period")).orElse(JobPeriod.DAY);
+        all = JobList.of(console.get(JobTracker.class), period, view, Instant.now());
+        layout = JobFeed.layout(
+                period == JobPeriod.HOUR
+                        ? all
+                        : JobList.of(console.get(JobTracker.class), JobPeriod.HOUR, view, all.time()));
         found = all.select(filter(), request.getRemoteUser());
-        state = JobList.groups().stream()
+        state = TABS.stream()
                 .map(State::key)
                 .filter(parameter("state")::equals)
                 .findFirst()
                 .orElse("");
         order = JobOrder.parse(parameter("sort"));
         shown = found.entries().stream()
-                .filter(entry -> state.isEmpty() || entry.state().group().key().equals(state))
+                .filter(entry -> state.isEmpty() || entry.state().isIn(State.valueOf(state.toUpperCase(Locale.ROOT))))
                 .sorted(order.comparator(all.time()))
                 .toList();
         String asked = parameter("page");
@@ -110,11 +122,16 @@ public class JobsPage {
                 .redirect(matches.size() == 1 ? matches.getFirst().link() : link(search, "", "", 1));
     }
 
-    private static String link(String search, String state, String sort, int page) {
+    private String link(String search, String state, String sort, int page) {
+        return link(search, state, sort, period, page);
+    }
+
+    private static String link(String search, String state, String sort, JobPeriod period, int page) {
         String query = Stream.of(
                         "q=" + URLEncoder.encode(search, StandardCharsets.UTF_8),
                         "state=" + state,
                         "sort=" + sort,
+                        "period=" + (period == JobPeriod.DAY ? "" : period.key()),
                         "page=" + (page == 1 ? "" : page))
                 .filter(pair -> !pair.endsWith("="))
                 .collect(Collectors.joining("&"));
@@ -143,7 +160,12 @@ public class JobsPage {
                 entry,
                 JobCells.of(entry, all.time()),
                 entry.describe(time -> String.valueOf(zone.localise(Quantity.time(time)))),
-                "job-" + entry.state().key() + (isOwn ? " mine" : ""),
+                "job-"
+                        + (entry.facts().isResultUnknown() || entry.facts().isSuspended()
+                                        ? State.STOPPED
+                                        : entry.state())
+                                .key()
+                        + (isOwn ? " mine" : ""),
                 entry.places().size() == 1
                         ? NodePage.address(entry.places().getFirst().node())
                         : entry.link(),
@@ -161,8 +183,7 @@ public class JobsPage {
     public List<Link> getTabs() {
         int total = JobList.groups().stream().mapToInt(found::count).sum();
         return Stream.concat(
-                        Stream.of(tab("", total)),
-                        JobList.groups().stream().map(group -> tab(group.key(), found.count(group))))
+                        Stream.of(tab("", total)), TABS.stream().map(group -> tab(group.key(), found.count(group))))
                 .toList();
     }
 
@@ -174,14 +195,26 @@ public class JobsPage {
                 key.equals(state));
     }
 
+    public List<Link> getPeriods() {
+        return Stream.of(JobPeriod.values())
+                .map(each -> new Link(
+                        each.key(), each.text(), link(getSearch(), state, order.text(), each, 1), each == period))
+                .toList();
+    }
+
+    public JobPeriod getPeriod() {
+        return period;
+    }
+
     /** The link of a column header. Its text is the present sort direction. */
     public Link header(String column) {
         return new Link(column, order.direction(column), link(getSearch(), state, order.next(column), 1), false);
     }
 
-    /** Empty if everything fits on one page. */
+    /** The first and last page, and those near the current one; empty if everything fits on one. */
     public List<Link> getPages() {
         return IntStream.rangeClosed(1, pageCount() == 1 ? 0 : pageCount())
+                .filter(number -> number == 1 || number == pageCount() || Math.abs(number - page) <= NEAR_PAGES)
                 .mapToObj(number -> new Link(
                         "", Integer.toString(number), link(getSearch(), state, order.text(), number), number == page))
                 .toList();
@@ -241,7 +274,7 @@ public class JobsPage {
     }
 
     public int getLayout() {
-        return JobFeed.layout(all);
+        return layout;
     }
 
     /** Whether changing values can change the rows or their order. */

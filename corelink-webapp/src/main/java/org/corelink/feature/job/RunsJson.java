@@ -2,20 +2,32 @@ package org.corelink.feature.job;
 
 import java.util.List;
 import org.corelink.cluster.ClusterView;
-import org.corelink.feature.job.Job.JobGpu;
+import org.corelink.gpu.Unit;
+import org.corelink.job.JobRecordJson;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
+import org.corelink.job.JobSummary;
+import org.corelink.job.cluster.Job.JobGpu;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.KillCommands;
+import org.corelink.job.cluster.Suspect;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.problem.DetailJson;
+import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
+import org.jspecify.annotations.Nullable;
 
 /** The runs of the cluster as JSON. */
 final class RunsJson {
     private RunsJson() {}
 
     static byte[] of(List<JobStatus> jobs, ClusterView view) {
-        List<JobStatus> runs =
-                jobs.stream().filter(job -> !job.state().isOver()).toList();
-        List<JobStatus> ended =
-                jobs.stream().filter(job -> job.state().isOver()).toList();
+        List<JobStatus> runs = jobs.stream()
+                .filter(job -> job.job().hasStarted() && !job.state().isOver())
+                .toList();
+        List<JobStatus> ended = jobs.stream()
+                .filter(job -> job.job().hasStarted() && job.state().isOver())
+                .toList();
         return JsonFields.document(json -> json.objects("runs", runs, (fields, status) -> {
                     run(fields, status);
                     JobUsage.of(view, status.job()).write(fields);
@@ -40,7 +52,39 @@ final class RunsJson {
                 .texts("killCommands", killCommands(status))
                 .objects("workerExits", status.workerExits(), RunsJson::suspect)
                 .objects("gpus", status.job().gpus(), RunsJson::gpu)
-                .objects("suspects", status.suspects(), RunsJson::suspect);
+                .objects("suspects", status.suspects(), RunsJson::suspect)
+                .text("shortId", status.job().shortId())
+                .text("name", status.job().name())
+                .flag("resultKnown", status.result() == null ? null : (Boolean) !status.isResultUnknown())
+                .flag(
+                        "suspended",
+                        status.result() == null ? (Boolean) status.job().isSuspended() : null);
+        writeRecord(json, status);
+    }
+
+    /** The fields that {@code /api/v1/jobs} has too. */
+    static void writeRecord(JsonFields json, JobStatus status) {
+        json.text("submitted", status.job().wasQueued() ? status.job().submitted() : null)
+                .text("noProgressSince", status.progress().noProgressSince());
+        JobResult result = status.result();
+        if (result != null && result.isKnown()) {
+            json.text("resultCause", EnumWords.of(result.cause())).text("resultSource", EnumWords.of(result.source()));
+        }
+        JobSummary summary = status.job().summary();
+        if (summary.seconds() > 0) {
+            json.object(
+                    "summary",
+                    fields -> fields.number("measuredSeconds", summary.seconds())
+                            .number("utilizationPercent", JobRecordJson.rounded(summary.utilizationPercent()))
+                            .number("peakGpuMemoryBytes", bytes(summary.peakGpuMemoryMiB()))
+                            .number("peakMemoryBytes", bytes(summary.peakRamMiB()))
+                            .number("energyWattHours", JobRecordJson.rounded(summary.energyWattHours()))
+                            .number("throttledSeconds", summary.throttledSeconds()));
+        }
+    }
+
+    private static @Nullable Long bytes(@Nullable Long mebibytes) {
+        return mebibytes == null ? null : (Long) Unit.MEMORY.toJson(mebibytes);
     }
 
     /** The process IDs of a job that is over or out of sight may have been reused. */

@@ -1,5 +1,7 @@
 package org.corelink.feature.job;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -8,8 +10,10 @@ import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.GpuProcess;
+import org.corelink.job.cluster.RecordHead;
+import org.corelink.job.cluster.Replicas;
 
-/** An online node whose jobs are missing from the list, or some of them. */
+/** A node whose jobs are missing from the list, or some of them. */
 public record UnlistedNode(NodeId node, String host, Reason reason) {
     public enum Reason {
         UNENCRYPTED("Cluster traffic is unencrypted, so user and job names are hidden."),
@@ -17,7 +21,9 @@ public record UnlistedNode(NodeId node, String host, Reason reason) {
         INCOMPLETE("Some GPU processes came without a user or a name. The node runs an older release, can't identify"
                 + " them, or has too many to send."),
         UNREADABLE("CoreLink can't identify some GPU processes. The driver doesn't report them, or they are outside"
-                + " CoreLink's container.");
+                + " CoreLink's container."),
+        TRUNCATED("This node keeps only part of the other nodes' job records, to limit its memory."),
+        LOADING("Their job records are still being fetched.");
 
         private final String text;
 
@@ -34,20 +40,30 @@ public record UnlistedNode(NodeId node, String host, Reason reason) {
         }
     }
 
-    static List<UnlistedNode> of(ClusterView view) {
-        return view.nodes().stream()
-                .filter(node -> node.isAlive() && !node.state().host().isPartial())
-                .filter(node -> lacksProcesses(node) || lacksNames(node))
-                .map(node -> new UnlistedNode(node.id(), node.name(), reason(node)))
-                .toList();
+    /** {@code since} is the start of the listed period. */
+    static List<UnlistedNode> of(ClusterView view, Replicas replicas, Instant since) {
+        List<NodeId> truncated = replicas.truncated(since);
+        List<NodeId> loading = replicas.loading();
+        List<UnlistedNode> unlisted = new ArrayList<>();
+        for (NodeView node : view.nodes()) {
+            if (node.isAlive() && !node.state().host().isPartial() && (lacksProcesses(node) || lacksNames(node))) {
+                unlisted.add(new UnlistedNode(node.id(), node.name(), reason(node)));
+            } else if (loading.contains(node.id()) || truncated.contains(node.id())) {
+                unlisted.add(new UnlistedNode(
+                        node.id(), node.name(), loading.contains(node.id()) ? Reason.LOADING : Reason.TRUNCATED));
+            }
+        }
+        return unlisted;
     }
 
     /** A failed GPU has an alert instead. Without access, even free GPUs can have future reservations. */
     private static boolean lacksProcesses(NodeView node) {
-        return node.state().gpus().stream()
-                .filter(gpu -> gpu.reading().processes() == null)
-                .anyMatch(gpu ->
-                        gpu.condition().isWorking() && (NodeAccess.of(node) != NodeAccess.FULL || !node.isFree(gpu)));
+        // Records need no room in a heartbeat.
+        return (node.self() || RecordHead.of(node).isEmpty())
+                && node.state().gpus().stream()
+                        .filter(gpu -> gpu.reading().processes() == null)
+                        .anyMatch(gpu -> gpu.condition().isWorking()
+                                && (NodeAccess.of(node) != NodeAccess.FULL || !node.isFree(gpu)));
     }
 
     /** Other nodes send the names of a new process a moment after its ID, so a few missing ones don't count there. */

@@ -40,7 +40,6 @@ public record GpuRequest(
                 Lease.run(process),
                 Lease.partsOf(gpus),
                 last,
-                null,
                 new Reservation(
                         indexes,
                         user,

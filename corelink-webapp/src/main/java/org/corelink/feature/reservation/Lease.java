@@ -17,14 +17,13 @@ import org.jspecify.annotations.Nullable;
  * @param run identifies the program: see {@link #RUN}
  * @param parts unique names of the parts that the program has, if its GPUs are divided (MIG); empty for whole GPUs
  * @param last when it ends, after the start of the host, if the user has named a duration; null otherwise
- * @param doubt until then, the process perhaps belongs to the program; null if it does
  */
 public record Lease(
         RunningProcess process,
         String run,
         List<String> parts,
         @Nullable Duration last,
-        @Nullable Duration doubt,
+
         Reservation reservation) {
     /** Environment variable by which the processes of a program are known. Its children inherit it. */
     public static final String RUN = "CORELINK_RUN";
@@ -76,8 +75,8 @@ public record Lease(
     }
 
     /** The same program, whose former process has ended. */
-    Lease continuedBy(RunningProcess next, @Nullable Duration uncertain) {
-        return new Lease(next, run, parts, last, uncertain, reservation);
+    Lease continuedBy(RunningProcess next) {
+        return new Lease(next, run, parts, last, reservation);
     }
 
     /** The same by the clock of this moment: if somebody has set it, a duration still lasts as long as it says. */
@@ -90,7 +89,7 @@ public record Lease(
                         .abs()
                         .compareTo(SET)
                 < 0;
-        return isSame ? this : new Lease(process, run, parts, last, doubt, reservation.withEnd(end));
+        return isSame ? this : new Lease(process, run, parts, last, reservation.withEnd(end));
     }
 
     static Instant end(Duration last, Moment now) {
@@ -99,10 +98,5 @@ public record Lease(
 
     boolean isOver(Moment now) {
         return last == null ? !reservation.isCurrent(now.time()) : last.compareTo(now.uptime()) <= 0;
-    }
-
-    /** Whether its process has had enough time to show that it belongs to the program. */
-    boolean isDoubted(Moment now) {
-        return doubt != null && doubt.compareTo(now.uptime()) <= 0;
     }
 }

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>4711 1000 86400 boot=BOOT_ID run=4711.86400 parts=MIG-1,MIG-2 last=90000 doubt=</pre>
  *
- * A lease without details is that of a whole GPU, held by the first process of its job. One thread.
+ * A lease without details is that of a whole GPU, held by the first process of its job. Earlier releases set {@code doubt}
+ * if the process only perhaps belonged to the job, and such a lease goes back to the job's first process. One thread.
  */
 final class LeaseFile {
     private static final int MAX_BYTES = 1 << 20;
@@ -96,6 +97,11 @@ final class LeaseFile {
                 Long.parseLong(fields.group("pid")),
                 Long.parseLong(fields.group("uid")),
                 Long.parseLong(fields.group("start")));
+        String run = Objects.requireNonNullElse(details.group("run"), Lease.run(process));
+        String[] first = run.split("\\.", 2);
+        RunningProcess holder = time(details.group("doubt")) == null
+                ? process
+                : new RunningProcess(Long.parseLong(first[0]), process.uid(), Long.parseLong(first[1]));
         List<String> parts = Arrays.stream(
                         Objects.requireNonNullElse(details.group("parts"), "").split(",", -1))
                 .filter(part -> !part.isEmpty())
@@ -103,25 +109,26 @@ final class LeaseFile {
         return ReservationText.read(fields.group("reservation")).reservations().stream()
                 .findFirst()
                 .map(reservation -> new Lease(
-                        process,
-                        Objects.requireNonNullElse(details.group("run"), Lease.run(process)),
+                        holder,
+                        run,
                         parts,
                         reservation.end() == null ? null : time(details.group("last")),
-                        time(details.group("doubt")),
                         reservation.asJob()));
     }
 
-    /** A crash between the two writes only costs a lease its details. */
-    void store(List<Lease> leases) {
-        detailFile.write(leases.stream().map(this::detailLine).collect(Collectors.joining()));
-        leaseFile.write(leases.stream()
-                .map(lease -> process(lease) + " " + ReservationText.write(List.of(lease.reservation())))
-                .collect(Collectors.joining()));
+    /** A crash between the two writes only costs a lease its details. Returns whether both have succeeded. */
+    boolean store(List<Lease> leases) {
+        boolean hasDetails =
+                detailFile.write(leases.stream().map(this::detailLine).collect(Collectors.joining()));
+        return leaseFile.write(leases.stream()
+                        .map(lease -> process(lease) + " " + ReservationText.write(List.of(lease.reservation())))
+                        .collect(Collectors.joining()))
+                && hasDetails;
     }
 
     private String detailLine(Lease lease) {
         return process(lease) + " boot=" + boot + " run=" + lease.run() + " parts=" + String.join(",", lease.parts())
-                + " last=" + seconds(lease.last()) + " doubt=" + seconds(lease.doubt()) + "\n";
+                + " last=" + seconds(lease.last()) + " doubt=\n";
     }
 
     private static String process(Lease lease) {

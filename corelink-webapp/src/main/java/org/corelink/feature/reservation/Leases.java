@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.corelink.feature.reservation.Programs.Successor;
 import org.corelink.gpu.Availability;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
@@ -28,9 +27,6 @@ final class Leases {
     /** For so long, a GPU counts as busy after its last use. If a program has returned it, its newest reading decides. */
     private static final Duration RETURNED = Duration.ofSeconds(90);
 
-    /** In this time, a program that a server has started begins to use its GPU. */
-    private static final Duration LOADING = Duration.ofMinutes(10);
-
     /** How long the search for a job's remaining processes waits for a sample of the GPUs. Without a limit, a lost GPU would block reboots. */
     private static final Duration SAMPLE_TIMEOUT = Duration.ofMinutes(1);
 
@@ -40,7 +36,7 @@ final class Leases {
     private final List<GpuRequest> line = new ArrayList<>();
 
     /** Searches for what programs have left running, by their last known process. */
-    private final Map<RunningProcess, CompletableFuture<Optional<Successor>>> searches = new HashMap<>();
+    private final Map<RunningProcess, CompletableFuture<Optional<RunningProcess>>> searches = new HashMap<>();
 
     /** When programs have returned GPUs, by index. */
     private final Map<Integer, Duration> returned = new HashMap<>();
@@ -48,14 +44,35 @@ final class Leases {
     /** Since when the samples lack one of a job's GPUs, as after a restart of the server. */
     private final Map<RunningProcess, Duration> unsampledSince = new HashMap<>();
 
+    private volatile Map<String, RunningProcess> holders = Map.of();
+    private boolean isUnsaved;
+
     Leases(Path data, Programs programs) {
         this.programs = programs;
         file = new LeaseFile(data, programs.boot());
         held = new ArrayList<>(file.load());
+        updateHolders();
     }
 
     private void store() {
-        file.store(held);
+        updateHolders();
+        isUnsaved = !file.store(held);
+    }
+
+    private void updateHolders() {
+        holders = held.stream().collect(Collectors.toUnmodifiableMap(Lease::run, Lease::process, (first, _) -> first));
+    }
+
+    /** Any thread. */
+    Map<String, RunningProcess> holders() {
+        return holders;
+    }
+
+    /** A write can have failed because the disk was full. */
+    void retryStore() {
+        if (isUnsaved) {
+            store();
+        }
     }
 
     /** The GPUs of all programs. */
@@ -111,8 +128,8 @@ final class Leases {
         for (Lease lease : List.copyOf(held)) {
             if (lease.isOver(now)) {
                 end(List.of(lease), now);
-            } else if (canSearch(lease, gpus, now) && (lease.isDoubted(now) || !programs.isRunning(lease.process()))) {
-                CompletableFuture<Optional<Successor>> search =
+            } else if (canSearch(lease, gpus, now) && !programs.isRunning(lease.process())) {
+                CompletableFuture<Optional<RunningProcess>> search =
                         searches.computeIfAbsent(lease.process(), _ -> programs.successor(lease, gpus, waiting()));
                 if (search.isDone()) {
                     searches.remove(lease.process());
@@ -122,7 +139,7 @@ final class Leases {
         }
     }
 
-    /** Containers and services are only recognized by the GPUs that they were given. */
+    /** Containers are only recognized by the GPUs that they were given. */
     private boolean canSearch(Lease lease, List<Gpu> gpus, Moment now) {
         if (gpus.stream()
                 .map(Gpu::index)
@@ -136,18 +153,16 @@ final class Leases {
     }
 
     /** After a failure, the next look searches again. */
-    private void proceed(Lease lease, CompletableFuture<Optional<Successor>> search, Moment now) {
+    private void proceed(Lease lease, CompletableFuture<Optional<RunningProcess>> search, Moment now) {
         if (search.isCompletedExceptionally()) {
             return;
         }
-        Successor next = search.join()
-                .filter(found -> found.isCertain() || !lease.isDoubted(now))
-                .orElse(null);
+        RunningProcess next = search.join().orElse(null);
         if (next == null) {
             end(List.of(lease), now);
         } else {
-            Duration doubt = next.isCertain() ? null : now.uptime().plus(LOADING);
-            held.set(held.indexOf(lease), lease.continuedBy(next.process(), doubt));
+
+            held.set(held.indexOf(lease), lease.continuedBy(next));
             store();
         }
     }

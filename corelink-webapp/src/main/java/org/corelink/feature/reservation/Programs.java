@@ -21,12 +21,5 @@ interface Programs {
      * @param gpus of this node
      * @param waiting commands that wait for GPUs; one that the program has started must not keep those of the program
      */
-    CompletableFuture<Optional<Successor>> successor(Lease lease, List<Gpu> gpus, Set<RunningProcess> waiting);
-
-    /**
-     * A process that continues a program.
-     *
-     * @param isCertain whether it certainly belongs to the program. Otherwise, only its use of the GPU shows that later
-     */
-    record Successor(RunningProcess process, boolean isCertain) {}
+    CompletableFuture<Optional<RunningProcess>> successor(Lease lease, List<Gpu> gpus, Set<RunningProcess> waiting);
 }

@@ -15,6 +15,7 @@ import org.corelink.exec.UserName;
 import org.corelink.files.StateFile;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
+import org.corelink.linux.RunningProcess;
 import org.corelink.linux.Uptime;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
@@ -90,6 +91,11 @@ public final class ReservationBook {
     /** The reservations and jobs that hold now. */
     public List<Reservation> current() {
         return current;
+    }
+
+    /** The process that keeps the GPUs of each job of {@code corelink run}, by {@link Lease#run}. Doesn't block. */
+    Map<String, RunningProcess> holders() {
+        return leases.holders();
     }
 
     /**
@@ -241,6 +247,7 @@ public final class ReservationBook {
      * Returns whether anything is different now.
      */
     public synchronized boolean look() {
+        leases.retryStore();
         if (isEmpty() && !isChangedBetween) {
             return false;
         }

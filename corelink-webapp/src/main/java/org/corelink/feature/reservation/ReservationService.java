@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +22,8 @@ import org.corelink.cluster.Quantity;
 import org.corelink.feature.reservation.ReservationControl.Result;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.local.JobRecorder;
+import org.corelink.linux.RunningProcess;
 import org.corelink.local.LocalCommand;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.NodeSources.NodeSource;
@@ -112,8 +115,12 @@ public final class ReservationService implements ReservationControl {
     }
 
     /** Starts to give GPUs to commands {@code corelink --run} of this node. */
-    List<LocalCommand> startRuns() {
-        return new RunService(book, jobs::renew, view, accounts, audit, publish).commands();
+    List<LocalCommand> startRuns(JobRecorder recorder) {
+        return new RunService(book, recorder, jobs::renew, view, accounts, audit, publish).commands();
+    }
+
+    Map<String, RunningProcess> holders() {
+        return book.holders();
     }
 
     /** How many commands wait for GPUs of this node. */

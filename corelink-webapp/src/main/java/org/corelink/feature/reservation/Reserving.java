@@ -21,6 +21,7 @@ import org.corelink.feature.reservation.ReservationService.Accounts;
 import org.corelink.files.FolderWatch;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.Gpu;
+import org.corelink.job.local.JobRecorder;
 import org.corelink.local.LocalCommand;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.HostReading;
@@ -41,19 +42,22 @@ public final class Reserving implements Feature {
     /** Empty if this node publishes nothing about its users. */
     private final Optional<ReservationService> service;
 
+    private final Optional<JobRecorder> recorder;
+
     // Guarded by this.
     private Optional<SimulatedPlans> simulated = Optional.empty();
 
     /**
      * Reserves no GPU yet.
      *
-     * @param people whether this node publishes its users
+     * @param recorder empty if this node publishes nothing about its users
      * @param publish makes this node publish what has changed; returns at once
      */
-    public Reserving(Console console, Path data, boolean people, Accounts accounts, Runnable publish) {
+    public Reserving(Console console, Path data, Optional<JobRecorder> recorder, Accounts accounts, Runnable publish) {
         this.console = console;
         jobs = console.run(AllocationWatch.start(this::gpus, publish));
-        service = people
+        this.recorder = recorder;
+        service = recorder.isPresent()
                 ? Optional.of(new ReservationService(
                         console.get(NodeId.class),
                         data,
@@ -65,6 +69,7 @@ public final class Reserving implements Feature {
                         (node, booking) -> simulated().flatMap(plans -> plans.apply(node, booking)),
                         publish))
                 : Optional.empty();
+        service.ifPresent(running -> recorder.orElseThrow().useLeases(running::holders));
         service.ifPresent(running -> console.get(FolderWatch.class)
                 .repeat("the check for a pending reboot", FolderWatch.ROUND, running::readRestart));
     }
@@ -93,7 +98,8 @@ public final class Reserving implements Feature {
     @Override
     public List<LocalCommand> localCommands() {
         Stream<LocalCommand> reserving = service.map(running -> Stream.concat(
-                        running.startRuns().stream(), new ReservationCommands(running.desk()).commands().stream()))
+                        running.startRuns(recorder.orElseThrow()).stream(),
+                        new ReservationCommands(running.desk()).commands().stream()))
                 .orElseGet(() -> ReservationCommands.refusing(TURNED_OFF).stream());
         DrainCommands drain =
                 new DrainCommands(console.get(LabelWatch.class), console::view, console.get(AuditLog.class));

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRules;
+import java.util.List;
 import org.corelink.linux.Uptime;
 import org.corelink.local.ClientTerminal;
 import org.corelink.node.reservation.Reservation;
@@ -117,6 +118,22 @@ record RunQuestion(
             throw new IOException("the question is damaged");
         }
         return Long.parseLong(text);
+    }
+
+    /** The program and its arguments, given the command line of {@code lib/run}; empty for a shell. */
+    List<String> command(List<String> arguments) {
+        // The interpreter, the script and the verb come first.
+        for (int i = 3; i < arguments.size() && !program.isEmpty(); i++) {
+            String word = arguments.get(i);
+            boolean isProgram = PrintableText.clean(word.substring(word.lastIndexOf('/') + 1), Reservation.MAX_PURPOSE)
+                    .equals(program);
+            if (isProgram
+                    && !word.matches("(?s)[A-Za-z_]\\w*+=.*+")
+                    && !arguments.get(i - 1).matches("-n|--(?:gpus|search|for|port)")) {
+                return arguments.subList(i, arguments.size());
+            }
+        }
+        return program.isEmpty() ? List.of() : List.of(program);
     }
 
     /** Whether the command is of a former release. */

@@ -3,6 +3,7 @@ package org.corelink.feature.reservation;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -25,6 +26,10 @@ import org.corelink.files.ShellWord;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.local.JobName;
+import org.corelink.job.local.JobRecorder;
+import org.corelink.job.local.RunRequest;
 import org.corelink.linux.LinuxProcess;
 import org.corelink.linux.RunningProcess;
 import org.corelink.linux.Uptime;
@@ -33,6 +38,7 @@ import org.corelink.local.LocalConnection;
 import org.corelink.node.label.Maintenance;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
+import org.corelink.shared.PrintableText;
 
 /**
  * Gives GPUs of this node to commands {@code corelink --run}. An answer has lines: {@code say TEXT}, {@code for END},
@@ -57,6 +63,7 @@ final class RunService {
             "ssh", "ssh NODE corelink run -n %d -- COMMAND");
 
     private final ReservationBook book;
+    private final JobRecorder recorder;
     private final Runnable renewJobs;
     private final Supplier<ClusterView> view;
     private final Accounts accounts;
@@ -66,12 +73,14 @@ final class RunService {
     /** @param renewJobs updates the jobs of Slurm and Kubernetes that the book knows */
     RunService(
             ReservationBook book,
+            JobRecorder recorder,
             Runnable renewJobs,
             Supplier<ClusterView> view,
             Accounts accounts,
             AuditLog audit,
             Runnable publish) {
         this.book = book;
+        this.recorder = recorder;
         this.renewJobs = renewJobs;
         this.view = view;
         this.accounts = accounts;
@@ -103,14 +112,17 @@ final class RunService {
         String user = Objects.requireNonNullElse(
                 ProcessAccount.of(LinuxProcess.of(process.pid())), Long.toString(connection.uid()));
         GpuSearch search = new GpuSearch(question.query(), user, view);
+        RunRequest job = job(question, process, user, connection.arrival());
         connection.awaitTurn();
-        GpuRequest request = request(question, process, search, connection.arrival());
+        GpuRequest request =
+                new GpuRequest(process, user, job.name(), question.count(), search, question.end(), job.since());
         book.add(request);
         connection.letNextProceed();
         publish.run();
         try {
-            await(connection, question, request, search);
+            await(connection, question, job, request, search);
         } finally {
+            recorder.onDisconnected(process);
             book.remove(request);
             publish.run();
         }
@@ -125,16 +137,15 @@ final class RunService {
                                 + " container, run this command on the host."));
     }
 
-    private static GpuRequest request(
-            RunQuestion question, RunningProcess process, GpuSearch search, Duration arrival) {
-        return new GpuRequest(
-                process,
-                search.user(),
-                question.program().isEmpty() ? "shell" : question.program(),
-                question.count(),
-                search,
-                question.end(),
-                question.since(arrival));
+    private static RunRequest job(RunQuestion question, RunningProcess process, String user, Duration arrival) {
+        LinuxProcess source = LinuxProcess.of(process.pid());
+        List<String> words = question.command(source.arguments());
+        JobCommand command = new JobCommand(
+                words.stream().map(ShellWord::of).collect(Collectors.joining(" ")),
+                source.workingDirectory().map(Path::toString).orElse(""));
+        String name =
+                words.isEmpty() ? RunRequest.SHELL : PrintableText.clean(JobName.of(words), Reservation.MAX_PURPOSE);
+        return new RunRequest(process, user, name, question.count(), question.since(arrival), command);
     }
 
     private NodeView self() {
@@ -206,7 +217,8 @@ final class RunService {
                 .toList();
     }
 
-    private void await(LocalConnection connection, RunQuestion question, GpuRequest request, GpuSearch search)
+    private void await(
+            LocalConnection connection, RunQuestion question, RunRequest job, GpuRequest request, GpuSearch search)
             throws IOException, InterruptedException, CommandException {
         connection.setTimeout(LOOK);
         if (question.end() != null) {
@@ -234,6 +246,7 @@ final class RunService {
                 }
                 String position = position(request);
                 if (question.waits() && !position.equals(told)) {
+                    recorder.onQueued(job);
                     say(connection, List.of(position + (told.isEmpty() ? " Press Ctrl-C to cancel." : "")));
                     say(connection, told.isEmpty() ? details(connection, question, search) : List.of());
                     told = position;
@@ -244,6 +257,7 @@ final class RunService {
             }
             lease = lease(request);
         }
+        recorder.onStarted(job, lease.get().reservation().gpus());
         start(connection, question, lease.get(), !told.isEmpty());
     }
 

@@ -45,6 +45,7 @@ public final class JobTable {
     private final ClientTerminal terminal;
     private final int width;
     private final int gap;
+    private final int idWidth;
     private final List<List<String>> rows;
     private final int[] widths = new int[TITLES.size()];
     private int columns = TITLES.size();
@@ -55,6 +56,12 @@ public final class JobTable {
         width = terminal.columns().orElse(Integer.MAX_VALUE);
         gap = TableLayout.gap(width);
         rows = list.entries().stream().map(this::cells).toList();
+        // Scripts read piped output by its columns.
+        int longestId = list.entries().stream()
+                .mapToInt(entry -> StyledLine.width(entry.facts().shortId()))
+                .max()
+                .orElse(0);
+        idWidth = terminal.columns().isEmpty() || longestId == 0 || longestId > width / 4 ? 0 : longestId + gap;
         Arrays.setAll(widths, this::naturalWidth);
         fit();
     }
@@ -87,7 +94,8 @@ public final class JobTable {
                 entry.name().isEmpty() ? "-" : entry.name(),
                 entry.placeText(),
                 entry.gpus() == null ? Cell.UNKNOWN.text() : entry.gpus().toString());
-        Stream<String> numbers = JobCells.compact(entry, list.time()).texts().stream();
+        Stream<String> numbers =
+                JobCells.compact(entry, list.time()).texts().stream().skip(1);
         return Stream.concat(texts, numbers).map(StyledLine::printable).toList();
     }
 
@@ -115,7 +123,7 @@ public final class JobTable {
     }
 
     private int tableWidth() {
-        return Arrays.stream(widths, 0, columns).sum() + gap * (columns - 1);
+        return idWidth + Arrays.stream(widths, 0, columns).sum() + gap * (columns - 1);
     }
 
     private void addRows(List<String> lines) {
@@ -125,9 +133,14 @@ public final class JobTable {
                 .map(entry -> entry.describe(this::clock))
                 .toList();
         boolean hasDetails = isBeside && details.stream().anyMatch(text -> !text.isEmpty());
-        lines.add(text(row(TITLES, Style.STRONG, Style.STRONG).append(hasDetails ? "DETAILS" : "", Style.STRONG)));
+        lines.add(
+                text(row("ID", TITLES, Style.STRONG, Style.STRONG).append(hasDetails ? "DETAILS" : "", Style.STRONG)));
         for (int i = 0; i < rows.size(); i++) {
-            StyledLine line = row(rows.get(i), style(list.entries().get(i).state()), Style.PLAIN);
+            StyledLine line = row(
+                    list.entries().get(i).facts().shortId(),
+                    rows.get(i),
+                    style(list.entries().get(i).state()),
+                    Style.PLAIN);
             List<String> rest = new ArrayList<>(wrap(details.get(i), isBeside ? room : width - 2));
             lines.add(text(isBeside && !rest.isEmpty() ? line.append(rest.removeFirst(), Style.FAINT) : line));
             for (String more : rest) {
@@ -137,8 +150,11 @@ public final class JobTable {
         }
     }
 
-    private StyledLine row(List<String> cells, Style first, Style others) {
+    private StyledLine row(String id, List<String> cells, Style first, Style others) {
         StyledLine line = new StyledLine(terminal.color());
+        if (idWidth > 0) {
+            line.append(StyledLine.printable(id), others).pad(idWidth - StyledLine.width(id));
+        }
         IntStream.range(0, columns).forEach(column -> {
             // In a pipe, a long text only shifts the rest of its own line.
             String text = terminal.columns().isEmpty()
@@ -177,8 +193,14 @@ public final class JobTable {
         return JobList.groups().stream()
                 .filter(group -> list.count(group) > 0)
                 .map(group -> Quantity.count(list.count(group)) + " " + group.key()
-                        + (group == State.FINISHED ? " in the last hour" : ""))
+                        + (group == State.FINISHED
+                                ? " in the last " + list.period().text() + failed()
+                                : ""))
                 .collect(Collectors.joining(" · "));
+    }
+
+    private String failed() {
+        return list.count(State.FAILED) == 0 ? "" : " (" + Quantity.count(list.count(State.FAILED)) + " failed)";
     }
 
     private List<String> notes() {

@@ -13,7 +13,7 @@ import org.corelink.api.Snapshot;
 import org.corelink.feature.Feature;
 import org.corelink.feature.alert.AlertList;
 import org.corelink.feature.event.CardRecords;
-import org.corelink.feature.job.JobStatus;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.local.ClientTerminal;
 import org.corelink.local.LocalCommand;
 import org.corelink.local.LocalReply;
@@ -34,7 +34,7 @@ public final class TerminalFeature implements Feature {
             Supplier<Snapshot> snapshots,
             Supplier<AlertList> alerts,
             Supplier<CardRecords> cards,
-            Supplier<List<JobStatus>> jobs,
+            Supplier<JobTracker> jobs,
             Function<ApiRequest, ApiResponse> api) {}
 
     public TerminalFeature(ServerFacts server, Sources sources) {

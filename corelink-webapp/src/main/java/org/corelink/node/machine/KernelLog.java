@@ -154,6 +154,15 @@ public final class KernelLog implements AutoCloseable {
         }
     }
 
+    /** Whether the OOM killer has named a victim within this time. */
+    public boolean hasOomVictim(Duration period) {
+        synchronized (processes) {
+            return processes.values().stream()
+                    .anyMatch(message ->
+                            isOomKill(message.text()) && System.nanoTime() - message.nanos() < period.toNanos());
+        }
+    }
+
     /** The text of a message such as {@code "3,1234,5678901,-;NVRM: Xid ..."} if it is a new error. */
     static Optional<String> error(String message, long startMicros) {
         return text(message, startMicros).filter(KernelLog::isError);

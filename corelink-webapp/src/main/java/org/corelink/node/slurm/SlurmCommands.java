@@ -58,6 +58,21 @@ record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) {
                 : Optional.empty();
     }
 
+    /** The state and result of a job with an ID as users know it; empty if Slurm has forgotten it. */
+    Optional<SlurmStatus> describe(String id) throws IOException, InterruptedException {
+        return id.matches("[0-9]{1,10}(?:[_+][0-9]{1,10})?")
+                ? lines(
+                                "squeue",
+                                "--all",
+                                "--noheader",
+                                "--states=all",
+                                "--Format=" + SlurmStatus.FORMAT,
+                                "--jobs=" + id.split("\\+", 2)[0])
+                        .flatMap(line -> SlurmStatus.parse(line, id).stream())
+                        .findFirst()
+                : Optional.empty();
+    }
+
     /** The names of the jobs on this node, as users know them. */
     List<String> jobNames() throws IOException, InterruptedException {
         return output("squeue", "--all", "--noheader", "--nodelist=localhost", "--format=%i")

@@ -104,6 +104,12 @@ public final class SlurmJobs implements AllocationSource {
                 : new SlurmCommands(SlurmInstallation.find(root, environment, slurmd), runner).jobNames();
     }
 
+    /** Asks the controller about one job; empty if it has forgotten the job. */
+    public Optional<SlurmStatus> describe(String id) throws IOException, InterruptedException {
+        return new SlurmCommands(SlurmInstallation.find(root, environment, nodeDaemon(daemons.scan(false))), runner)
+                .describe(id);
+    }
+
     private static @Nullable LinuxProcess nodeDaemon(List<LinuxProcess> running) {
         return running.stream()
                 .filter(daemon -> daemon.name().equals(NODE_DAEMON))

@@ -101,7 +101,7 @@ class ForgottenServerTest {
                         Duration.ZERO,
                         null))
                 .toList();
-        assertThat(new PersonalMessages(view, List.of(), List.of()).all(alerts, _ -> true))
+        assertThat(new PersonalMessages(view, List.of(), List.of(), _ -> false).all(alerts, _ -> true))
                 .extracting(Personal::user, Personal::text)
                 .containsExactly(tuple(
                         "anna",

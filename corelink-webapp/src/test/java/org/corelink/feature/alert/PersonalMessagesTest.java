@@ -17,16 +17,18 @@ import org.corelink.cluster.PeopleTest;
 import org.corelink.cluster.Views;
 import org.corelink.feature.alert.Alert.Phase;
 import org.corelink.feature.alert.PersonalMessages.Personal;
-import org.corelink.feature.job.Job;
-import org.corelink.feature.job.Job.GpuKey;
-import org.corelink.feature.job.Job.JobGpu;
-import org.corelink.feature.job.JobStatus;
-import org.corelink.feature.job.Suspect;
-import org.corelink.feature.job.Suspect.Rank;
 import org.corelink.files.SettingsFile;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.JobResult;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.Job.JobGpu;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.Suspect;
+import org.corelink.job.cluster.Suspect.Rank;
+import org.corelink.job.cluster.TestJobs;
 import org.corelink.node.Detail;
+import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.usage.ExitReason;
@@ -39,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PersonalMessagesTest {
     private static final Instant START = Instant.parse("2026-12-21T01:00:00Z");
     private static final ClusterView VIEW = Views.view(1, PeopleTest.node("ws7", null, "anna", "ben"));
-    private static final JobGpu GPU = new JobGpu(new GpuKey(new NodeId("ws7"), 0), "ws7", 100, 90);
-    private static final Job RUN = new Job("anna", "train.py", START, List.of(GPU));
+    private static final JobGpu GPU = TestJobs.gpu("ws7", 0, 100, 90);
+    private static final Job RUN = TestJobs.job("anna", "train.py", START, List.of(GPU));
 
     private final AlertRecords records = new AlertRecords();
     private UserMessages users;
@@ -63,8 +65,8 @@ class PersonalMessagesTest {
         return new Alert(subject, "ws7", "GPU 0 is idle", START, Phase.ACTIVE, Duration.ZERO, null);
     }
 
-    private static List<Personal> messages(List<JobStatus> runs, List<JobStatus> ended, Alert... alerts) {
-        return new PersonalMessages(VIEW, runs, ended).all(List.of(alerts), _ -> true);
+    private List<Personal> messages(List<JobStatus> runs, List<JobStatus> ended, Alert... alerts) {
+        return new PersonalMessages(VIEW, runs, ended, users::isSent).all(List.of(alerts), _ -> true);
     }
 
     @Test
@@ -77,8 +79,8 @@ class PersonalMessagesTest {
 
     @Test
     void onlyTheChosenNodesHaveMessages() {
-        JobStatus stalled = new JobStatus(RUN, START, 1, 2, List.of(), null);
-        PersonalMessages messages = new PersonalMessages(VIEW, List.of(stalled), List.of(ended(7_200)));
+        JobStatus stalled = TestJobs.stalled(RUN, START, 1, 2);
+        PersonalMessages messages = new PersonalMessages(VIEW, List.of(stalled), List.of(ended(7_200)), users::isSent);
         assertThat(messages.all(List.of(idle()), new NodeId("ws7")::equals)).hasSize(4);
         assertThat(messages.all(List.of(idle()), new NodeId("ws8")::equals)).isEmpty();
     }
@@ -86,7 +88,8 @@ class PersonalMessagesTest {
     @Test
     void guessedUserIsToldSoAndGetsNoKillCommand() {
         ClusterView view = Views.view(1, PeopleTest.node("ws7", null, "anna?", "ben"));
-        List<Personal> messages = new PersonalMessages(view, List.of(), List.of()).all(List.of(idle()), _ -> true);
+        List<Personal> messages =
+                new PersonalMessages(view, List.of(), List.of(), users::isSent).all(List.of(idle()), _ -> true);
         assertThat(messages.getFirst().text()).contains("isn't certain").doesNotContain("kill");
         assertThat(messages.getLast().text()).doesNotContain("certain").endsWith("kill 7");
     }
@@ -95,7 +98,7 @@ class PersonalMessagesTest {
     @Test
     void podsAndContainersGetNoMessage() {
         ClusterView view = Views.view(1, PeopleTest.node("ws7", null, "container:anna", "training/bert-0", "ben"));
-        assertThat(new PersonalMessages(view, List.of(), List.of()).all(List.of(idle()), _ -> true))
+        assertThat(new PersonalMessages(view, List.of(), List.of(), users::isSent).all(List.of(idle()), _ -> true))
                 .extracting(Personal::user)
                 .containsExactly("ben");
     }
@@ -104,7 +107,7 @@ class PersonalMessagesTest {
     void theOwnerOfARunLearnsWhatStopsIt() {
         Suspect suspect =
                 new Suspect(Rank.PROCESS_ENDED, new NodeId("ws5"), "ws5", 3, new Detail.ProcessExit(null), START);
-        JobStatus stalled = new JobStatus(RUN, START.plusSeconds(7_200), 23, 24, List.of(suspect), null);
+        JobStatus stalled = TestJobs.stalled(RUN, START.plusSeconds(7_200), 23, 24, suspect);
         Personal message = messages(List.of(stalled), List.of()).getFirst();
         assertThat(message.text())
                 .isEqualTo("It has made no progress since " + time(7_200) + ". 23 of 24 GPUs are waiting.\n"
@@ -114,8 +117,7 @@ class PersonalMessagesTest {
                         + " If it doesn't recover, restart it from its"
                         + " last checkpoint.");
         assertThat(message.title()).isEqualTo("Your train.py is stalled");
-        assertThat(messages(List.of(new JobStatus(RUN, null, 0, 24, List.of(), null)), List.of()))
-                .isEmpty();
+        assertThat(messages(List.of(TestJobs.running(RUN, false)), List.of())).isEmpty();
     }
 
     @Test
@@ -125,7 +127,8 @@ class PersonalMessagesTest {
         Reservation own = new Reservation(List.of(2), "ben", START.plusSeconds(600), "thesis", START, false);
         ReservationReading reading = new ReservationReading(List.of(shell, own), null, List.of());
         ClusterView view = Views.view(1, Views.saying(node, node.state().with(reading)));
-        List<Personal> messages = new PersonalMessages(view, List.of(), List.of()).all(List.of(), _ -> true);
+        List<Personal> messages =
+                new PersonalMessages(view, List.of(), List.of(), users::isSent).all(List.of(), _ -> true);
         assertThat(messages).singleElement().satisfies(message -> {
             assertThat(message.user()).isEqualTo("anna");
             assertThat(message.text()).startsWith("Your shell on ws7 hasn't used GPUs 0, 1 since ");
@@ -143,14 +146,14 @@ class PersonalMessagesTest {
 
     @Test
     void slurmJobHasTheKeyOfEarlierReleases() {
-        Job job = new Job("anna", "train.py", "1240", START, List.of(GPU));
-        assertThat(messages(List.of(new JobStatus(job, START, 1, 2, List.of(), null)), List.of()))
+        Job job = TestJobs.job("anna", "train.py", "1240", null, START, List.of(GPU));
+        assertThat(messages(List.of(TestJobs.stalled(job, START, 1, 2)), List.of()))
                 .extracting(Personal::key)
                 .containsExactly(AlertSubject.hash("personal\nstalled\nanna\ntrain.py\njob 1240"));
     }
 
     private static JobStatus ended(int seconds, Suspect... failures) {
-        return new JobStatus(RUN, null, 0, 1, List.of(failures), START.plusSeconds(seconds));
+        return TestJobs.ended(RUN, START.plusSeconds(seconds), failures);
     }
 
     @Test
@@ -158,7 +161,56 @@ class PersonalMessagesTest {
         assertThat(messages(List.of(), List.of(ended(3_599)))).isEmpty();
         assertThat(messages(List.of(), List.of(ended(7_200))))
                 .extracting(Personal::text)
-                .containsExactly("It ran on ws7 for 2 h 0 min and exited " + time(7_200) + ".");
+                .containsExactly("It ran on ws7 for 2 h 0 min and finished " + time(7_200) + ".\nResult: exit code 0.");
+    }
+
+    @Test
+    void unknownResultIsNoSuccess() {
+        Instant end = START.plusSeconds(7_200);
+
+        assertThat(messages(List.of(), List.of(TestJobs.ended(RUN, JobResult.unknown(end, end)))))
+                .singleElement()
+                .satisfies(message -> {
+                    assertThat(message.title()).isEqualTo("Your train.py ended");
+                    assertThat(message.text()).endsWith("Its result is unknown. Check the job's log.");
+                });
+    }
+
+    @Test
+    void rebootIsReportedEvenForAShortJob() {
+        JobResult result =
+                JobResult.unknown(START.plusSeconds(30), START.plusSeconds(200)).because(PreviousBoot.End.SHUTDOWN);
+
+        assertThat(messages(List.of(), List.of(TestJobs.ended(RUN, result))))
+                .extracting(Personal::text)
+                .containsExactly("It ran on ws7 for 30 s and was stopped " + time(30)
+                        + ".\nResult: the node was shut down or rebooted.");
+    }
+
+    /** Sends what is due, and returns the titles. */
+    private List<String> send(JobStatus job) {
+        List<JobStatus> jobs = List.of(job);
+        List<Personal> due =
+                users.due(job.state().isOver() ? messages(List.of(), jobs) : messages(jobs, List.of()), VIEW, later());
+        due.forEach(message -> users.onSent(message, later()));
+        return due.stream().map(Personal::title).toList();
+    }
+
+    @Test
+    void whoeverWasToldOfAStallIsToldOfItsEnd() {
+        JobStatus stalled = TestJobs.stalled(RUN, START, 1, 2);
+        JobStatus recovered = TestJobs.running(RUN, true);
+        assertThat(send(recovered)).as("nobody was told").isEmpty();
+
+        for (int stall = 0; stall < 2; stall++) {
+            assertThat(send(stalled)).containsExactly("Your train.py is stalled");
+            assertThat(send(stalled)).isEmpty();
+            assertThat(send(recovered)).containsExactly("Resolved: Your train.py is running again");
+            assertThat(send(recovered)).isEmpty();
+        }
+        assertThat(send(ended(900))).as("a short job that isn't stalled").isEmpty();
+        send(stalled);
+        assertThat(send(ended(900))).containsExactly("Your train.py finished");
     }
 
     @Test
@@ -179,23 +231,15 @@ class PersonalMessagesTest {
     @ParameterizedTest
     @ValueSource(ints = {-120, -1, 0, 1, 120})
     void consolesThatDisagreeAboutTheStartSendAMessageOnce(int seconds) {
-        JobStatus other = new JobStatus(
-                new Job("anna", "train.py", START.plusSeconds(seconds), List.of(GPU)),
-                null,
-                0,
-                1,
-                List.of(),
-                START.plusSeconds(7_200));
+        JobStatus other = TestJobs.ended(
+                TestJobs.job("anna", "train.py", START.plusSeconds(seconds), List.of(GPU)), START.plusSeconds(7_200));
+
         messages(List.of(), List.of(other)).forEach(message -> users.onSent(message, later()));
         assertThat(users.due(messages(List.of(), List.of(ended(7_200))), VIEW, later()))
                 .isEmpty();
-        JobStatus next = new JobStatus(
-                new Job("anna", "train.py", START.plusSeconds(3_600), List.of(GPU)),
-                null,
-                0,
-                1,
-                List.of(),
-                START.plusSeconds(7_200));
+        JobStatus next = TestJobs.ended(
+                TestJobs.job("anna", "train.py", START.plusSeconds(3_600), List.of(GPU)), START.plusSeconds(7_200));
+
         assertThat(users.due(messages(List.of(), List.of(next)), VIEW, later())).hasSize(1);
     }
 
@@ -218,9 +262,9 @@ class PersonalMessagesTest {
         assertThat(upgraded.due(List.of(first, second), VIEW, later())).isEmpty();
     }
 
-    private static Personal ofRun(long number) {
-        Job run = new Job("anna", "train.py", "", number, START, List.of(GPU));
-        return messages(List.of(), List.of(new JobStatus(run, null, 0, 1, List.of(), START.plusSeconds(7_200))))
+    private Personal ofRun(long number) {
+        Job run = TestJobs.job("anna", "train.py", "", number, START, List.of(GPU));
+        return messages(List.of(), List.of(TestJobs.ended(run, START.plusSeconds(7_200))))
                 .getFirst();
     }
 

@@ -6,12 +6,15 @@ import static org.corelink.feature.job.SampleJobs.NOW;
 
 import java.util.List;
 import java.util.Map;
+import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.PeopleTest;
 import org.corelink.cluster.Views;
 import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.job.UnlistedNode.Reason;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.Replicas;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.shared.JsonObject;
@@ -82,7 +85,8 @@ class JobListTest {
                 new Reservation(List.of(3), "dora", NOW.minusSeconds(60), "expired", null, false));
         NodeView plain = PeopleTest.node("ws1", null, "anna");
         NodeView node = Views.saying(plain, plain.state().with(new ReservationReading(held, null, List.of())));
-        assertThat(JobList.of(List.of(), Views.view(1, node), NOW).entries())
+        assertThat(JobList.of(new JobTracker(), JobPeriod.HOUR, Views.view(1, node), NOW)
+                        .entries())
                 .extracting(entry -> entry.user() + " " + entry.state().key())
                 .containsExactly("ben allocated", "carl reserved");
     }
@@ -94,7 +98,7 @@ class JobListTest {
         NodeView incomplete = PeopleTest.node("partly", List.of(), "anna").withEncrypted(true);
         NodeView idle = PeopleTest.node("idle", null).withEncrypted(true);
         ClusterView view = Views.view(1, Views.self(PeopleTest.node("self", null)), unencrypted, incomplete, idle);
-        assertThat(UnlistedNode.of(view))
+        assertThat(UnlistedNode.of(view, new Replicas(), NOW))
                 .extracting(node -> Map.entry(node.host(), node.reason()))
                 .containsExactlyInAnyOrder(
                         Map.entry("open", Reason.UNENCRYPTED), Map.entry("partly", Reason.INCOMPLETE));
@@ -113,7 +117,8 @@ class JobListTest {
         JsonObject first = JsonObject.read(feed.advance(SampleJobs.many(2_000, 10)));
         JsonObject second = JsonObject.read(feed.advance(SampleJobs.many(2_000, 11)));
         assertThat(second.object("cells").fields())
-                .isEqualTo(Map.of("user0train.py", List.of("4 h 12 min", "11%", "40.0 GB", "3.5", "n/a")));
+                .isEqualTo(Map.of(
+                        "user0train.py", List.of(Cell.NONE.text(), "4 h 12 min", "11%", "40.0 GB", "3.5", "n/a")));
         assertThat(second.text("layout")).isEqualTo(first.text("layout"));
         assertThat(second.number("from")).isEqualTo(first.number("to"));
         assertThat(JsonObject.read(feed.since("1")).object("cells").fields()).hasSize(2_000);
@@ -126,8 +131,10 @@ class JobListTest {
 
     @Test
     void newStateChangesTheLayout() {
-        JobList running = new JobList(NOW, List.of(SampleJobs.job(State.RUNNING, "a", "b", 1, "")), List.of());
-        JobList stalled = new JobList(NOW, List.of(SampleJobs.job(State.STALLED, "a", "b", 1, "")), List.of());
+        JobList running =
+                new JobList(NOW, List.of(SampleJobs.job(State.RUNNING, "a", "b", 1, "")), List.of(), JobPeriod.HOUR);
+        JobList stalled =
+                new JobList(NOW, List.of(SampleJobs.job(State.STALLED, "a", "b", 1, "")), List.of(), JobPeriod.HOUR);
         assertThat(JobFeed.layout(running)).isNotEqualTo(JobFeed.layout(stalled));
     }
 }

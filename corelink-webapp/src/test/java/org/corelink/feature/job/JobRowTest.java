@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.TestJobs;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,8 +21,15 @@ class JobRowTest {
     private static final Instant START = Instant.parse("2026-12-21T01:00:00Z");
 
     private static JobStatus run(String job, int seconds) {
-        Job run = new Job("an na", "train&.py", job, START.plusSeconds(seconds), List.of());
-        return new JobStatus(run, null, 0, 0, List.of(), null);
+        return TestJobs.running(
+                TestJobs.job(
+                        "an na",
+                        "train&.py",
+                        job,
+                        null,
+                        START.plusSeconds(seconds),
+                        List.of(TestJobs.gpu("ws1", 0, 99, 300))),
+                false);
     }
 
     private static Optional<JobStatus> find(String address, JobStatus... runs) {
@@ -48,8 +57,8 @@ class JobRowTest {
     void idTellsAJobFromItsRerun() {
         JobStatus first = run("", 0);
         JobStatus rerun = run("", 20);
-        assertThat(find(JobRow.link(rerun.job()), first, rerun)).contains(rerun);
-        assertThat(find(JobRow.link(rerun.job()), first)).as("on another node").contains(first);
+        assertThat(find(rerun.job().address(), first, rerun)).contains(rerun);
+        assertThat(find(rerun.job().address(), first)).as("on another node").contains(first);
     }
 
     @Test

@@ -5,14 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
-import org.corelink.feature.job.Job.GpuKey;
-import org.corelink.feature.job.Job.JobGpu;
 import org.corelink.gossip.MemberState;
+import org.corelink.job.cluster.Job.JobGpu;
+import org.corelink.job.cluster.TestJobs;
 import org.corelink.node.HostReading;
 import org.corelink.node.usage.GpuWait;
 import org.corelink.node.usage.GpuWait.Cause;
@@ -40,9 +39,9 @@ class JobUsageTest {
 
     private static JobUsage usage(NodeView... nodes) {
         List<JobGpu> gpus = Arrays.stream(nodes)
-                .map(node -> new JobGpu(new GpuKey(node.id(), 2), node.name(), 31, 200, null, Set.of(PID), false))
+                .map(node -> TestJobs.gpu(node.name(), 2, 31, 200, PID))
                 .toList();
-        return JobUsage.of(Views.view(1, nodes), new Job("anna", "train.py", Instant.EPOCH, gpus));
+        return JobUsage.of(Views.view(1, nodes), TestJobs.job("anna", "train.py", Instant.EPOCH, gpus));
     }
 
     @Test

@@ -31,6 +31,7 @@ public final class SampleJobs {
                 state.isActive() ? new Metrics(utilization, 40L << 30, 3.5, null) : Metrics.NONE,
                 detail,
                 null,
+                JobEntry.Facts.NONE,
                 null);
     }
 
@@ -57,6 +58,7 @@ public final class SampleJobs {
                                 Metrics.NONE,
                                 "",
                                 new QueueSlot(1, 3),
+                                JobEntry.Facts.NONE,
                                 null),
                         new JobEntry(
                                 "r",
@@ -72,9 +74,11 @@ public final class SampleJobs {
                                 Metrics.NONE,
                                 "",
                                 null,
+                                JobEntry.Facts.NONE,
                                 null),
                         job(State.FAILED, "anna", "eval.py", 0, "Result: exit code 1.")),
-                List.of());
+                List.of(),
+                JobPeriod.HOUR);
     }
 
     public static JobList many(int count, int utilization) {
@@ -83,6 +87,7 @@ public final class SampleJobs {
                 IntStream.range(0, count)
                         .mapToObj(i -> job(State.RUNNING, "user" + i, "train.py", i == 0 ? utilization : 90, ""))
                         .toList(),
-                List.of());
+                List.of(),
+                JobPeriod.HOUR);
     }
 }

@@ -21,9 +21,9 @@ class LeaseFileTest {
     private static final RunningProcess PROCESS = new RunningProcess(4711, 1000, 900);
     private static final Reservation GPUS =
             ReservationText.read(RESERVATION).reservations().getFirst().asJob();
-    private static final Lease PLAIN = new Lease(PROCESS, "4711.900", List.of(), null, null, GPUS);
-    private static final Lease DETAILED = new Lease(
-            PROCESS, "4700.800", List.of("MIG-1", "MIG-2"), Duration.ofHours(3), Duration.ofSeconds(700), GPUS);
+    private static final Lease PLAIN = new Lease(PROCESS, "4711.900", List.of(), null, GPUS);
+    private static final Lease DETAILED =
+            new Lease(PROCESS, "4700.800", List.of("MIG-1", "MIG-2"), Duration.ofHours(3), GPUS);
 
     @TempDir
     Path data;
@@ -49,9 +49,17 @@ class LeaseFileTest {
         writeAsEarlierRelease(LINE + "damaged\n");
         assertThat(load("first")).containsExactly(PLAIN);
         writeAsEarlierRelease(
-                "boot first\n4711 1000 900 run=4700.800 parts=MIG-1,MIG-2 last=10800 doubt=700 " + RESERVATION);
+                "boot first\n4711 1000 900 run=4700.800 parts=MIG-1,MIG-2 last=10800 doubt= " + RESERVATION);
         assertThat(load("first")).containsExactly(DETAILED);
         assertThat(load("second")).isEmpty();
+    }
+
+    @Test
+    void processThatOnlyPerhapsBelongsToAJobKeepsNoGpus() throws IOException {
+        writeAsEarlierRelease(
+                "boot first\n4711 1000 900 run=4700.800 parts=MIG-1,MIG-2 last=10800 doubt=700 " + RESERVATION);
+
+        assertThat(load("first")).containsExactly(DETAILED.continuedBy(new RunningProcess(4700, 1000, 800)));
     }
 
     @Test

@@ -2,6 +2,8 @@ package org.corelink.feature.reservation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +17,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.corelink.feature.reservation.Programs.Successor;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
 import org.corelink.gpu.GpuInventory;
@@ -50,7 +51,7 @@ class LeasesTest {
 
     private final Set<RunningProcess> running = new HashSet<>();
     /** What programs have left running, by their first process. */
-    private final Map<RunningProcess, Successor> left = new HashMap<>();
+    private final Map<RunningProcess, RunningProcess> left = new HashMap<>();
 
     private Instant now = Instant.parse("2026-12-20T12:00:00Z");
     private int pid;
@@ -69,7 +70,7 @@ class LeasesTest {
             }
 
             @Override
-            public CompletableFuture<Optional<Successor>> successor(
+            public CompletableFuture<Optional<RunningProcess>> successor(
                     Lease lease, List<Gpu> gpus, Set<RunningProcess> waiting) {
                 return CompletableFuture.completedFuture(Optional.ofNullable(left.remove(lease.process())));
             }
@@ -219,7 +220,7 @@ class LeasesTest {
 
         RunningProcess container = new RunningProcess(900, 0, 900);
         running.add(container);
-        left.put(job.process(), new Successor(container, true));
+        left.put(job.process(), container);
         look(restarted, NONE);
         assertThat(restarted.of(List.of(0))).extracting(Lease::process).containsExactly(container);
     }
@@ -270,7 +271,7 @@ class LeasesTest {
         GpuRequest second = add(leases, request("ben", 1));
         RunningProcess child = new RunningProcess(900, 1_000, 900);
         running.add(child);
-        left.put(first.process(), new Successor(child, true));
+        left.put(first.process(), child);
         running.remove(first.process());
         look(leases, NONE);
         assertThat(gpus(leases, second)).isEmpty();
@@ -280,28 +281,17 @@ class LeasesTest {
         assertThat(gpus(leases, second)).containsExactly(0);
     }
 
-    /** A server has started it. Then either its variables show that it belongs to the program, or the readings of the GPU decide. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void uncertainProgramHasTenMinutes(boolean isCertainLater) {
+    @Test
+    void leaseThatCouldNotBeStoredIsStoredLater() throws IOException {
         Leases leases = open();
-        GpuRequest first = add(leases, request("anna", 4));
-        RunningProcess served = new RunningProcess(900, 1_000, 900);
-        RunningProcess child = new RunningProcess(901, 1_000, 901);
-        running.addAll(List.of(served, child));
-        left.put(first.process(), new Successor(served, false));
-        left.put(served, new Successor(child, isCertainLater));
-        running.remove(first.process());
-        look(leases, NONE);
-        now = now.plus(Duration.ofMinutes(9));
-        look(leases, NONE);
-        assertThat(leases.reservations()).hasSize(1);
-        now = now.plus(Duration.ofMinutes(1));
-        look(leases, NONE);
-        assertThat(leases.reservations()).hasSize(isCertainLater ? 1 : 0);
-        now = now.plus(Duration.ofDays(1));
-        look(leases, NONE);
-        assertThat(leases.reservations()).hasSize(isCertainLater ? 1 : 0);
+        Path blocked = Files.createDirectories(data.resolve("leases.next/full"));
+        add(leases, request("anna", 1));
+        assertThat(open().reservations()).isEmpty();
+
+        Files.delete(blocked);
+        leases.retryStore();
+
+        assertThat(open().reservations()).hasSize(1);
     }
 
     /** By the time service, another system on the same host, or a person. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.job.JobList;
+import org.corelink.feature.job.JobPeriod;
 import org.corelink.feature.job.SampleJobs;
 import org.corelink.feature.job.UnlistedNode;
 import org.corelink.gossip.NodeId;
@@ -37,7 +38,7 @@ class JobTableTest {
                     failed      anna    eval.py        ws1:0-3,6    5  4h2m    -     -   -   -
                       Ended 12:50. Result: exit code 1.
 
-                    1 running · 1 stalled · 3 queued · 1 reserved · 1 finished in the last hour\
+                    1 running · 1 stalled · 3 queued · 1 reserved · 1 finished in the last hour (1 failed)\
                     """);
     }
 
@@ -59,7 +60,8 @@ class JobTableTest {
         JobList list = new JobList(
                 SampleJobs.NOW,
                 List.of(SampleJobs.job(State.RUNNING, "u".repeat(60), name, 5, name + " slow".repeat(60))),
-                List.of(new UnlistedNode(new NodeId("ws2"), name, UnlistedNode.Reason.UNENCRYPTED)));
+                List.of(new UnlistedNode(new NodeId("ws2"), name, UnlistedNode.Reason.UNENCRYPTED)),
+                JobPeriod.HOUR);
         assertThat(lines(list, OptionalInt.of(width)))
                 .allMatch(line -> StyledLine.width(line) <= width)
                 .noneMatch(line -> line.contains("\033") || line.contains("\n"));
@@ -70,7 +72,8 @@ class JobTableTest {
         JobList list = new JobList(
                 SampleJobs.NOW,
                 List.of(),
-                List.of(new UnlistedNode(new NodeId("ws2"), "ws2", UnlistedNode.Reason.UNENCRYPTED)));
+                List.of(new UnlistedNode(new NodeId("ws2"), "ws2", UnlistedNode.Reason.UNENCRYPTED)),
+                JobPeriod.HOUR);
         assertThat(String.join("\n", lines(list, OptionalInt.empty())))
                 .contains("No jobs are visible", "Jobs on ws2 may be missing", "unencrypted");
     }

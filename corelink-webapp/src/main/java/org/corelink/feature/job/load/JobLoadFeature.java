@@ -4,14 +4,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.feature.Feature;
-import org.corelink.feature.job.LauncherReport;
-import org.corelink.feature.job.LocalJobs;
+import org.corelink.job.LauncherReport;
 import org.corelink.linux.Cgroups;
 import org.corelink.linux.LinuxProcess;
 import org.corelink.node.HostReading;
@@ -34,7 +33,7 @@ public final class JobLoadFeature implements Feature {
     /** {@link #look} is called about once a second. */
     private static final Duration SLACK = Duration.ofMillis(500);
 
-    private final Optional<LocalJobs> jobs;
+    private final Supplier<List<LauncherReport>> jobs;
     private final TaskThread thread = new TaskThread("job-load");
     private final AtomicBoolean isSampling = new AtomicBoolean();
     private final Map<Long, GpuActivity> activities = new HashMap<>();
@@ -42,16 +41,14 @@ public final class JobLoadFeature implements Feature {
     private @Nullable LoadSampler sampler;
     private volatile List<JobLoad> loads = List.of();
 
-    /** @param jobs empty if this node publishes nothing about its users */
-    public JobLoadFeature(Optional<LocalJobs> jobs) {
+    public JobLoadFeature(Supplier<List<LauncherReport>> jobs) {
         this.jobs = jobs;
     }
 
     @Override
     public void look(ClusterView view, Moment now) {
-        List<LauncherReport> running = jobs.map(LocalJobs::reports).orElse(List.of()).stream()
-                .filter(LauncherReport::isRunning)
-                .toList();
+        List<LauncherReport> running =
+                jobs.get().stream().filter(LauncherReport::isRunning).toList();
         if (running.isEmpty()) {
             activities.clear();
             sampler = null;

@@ -1,0 +1,79 @@
+package org.corelink.job;
+
+import org.corelink.gpu.GpuProcess;
+import org.corelink.shared.PrintableText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whose job it is, and what it is called.
+ *
+ * @param name stays the same from the queue to the end, unless a notebook is renamed
+ * @param program of its first GPU process, by which earlier releases know the job; its name until it has one
+ * @param slurmJob ID of the Slurm job that it is or runs in; empty for none
+ * @param group see {@link GpuProcess.Owner#run}; null if unknown
+ * @param requestedGpus how many it asked {@code corelink run} for; 0 for other jobs
+ * @param formerId the ID that it has in an earlier release; empty for none
+ */
+public record JobLabels(
+        Starter starter,
+        String user,
+        boolean isUserGuessed,
+        String name,
+        String program,
+        String slurmJob,
+        @Nullable Long group,
+        int requestedGpus,
+        String formerId) {
+    public static final int MAX_NAME = 40;
+
+    private static final int MAX_TEXT = 128;
+
+    /** What the record stands for. */
+    public enum Starter {
+        /** A call of {@code corelink run}. */
+        RUN,
+        /** A Slurm job's allocation. */
+        SLURM,
+        /** A launcher that was found through its GPU processes. */
+        OTHER
+    }
+
+    /** Thousands of records have the same few texts. */
+    public JobLabels {
+        user = PrintableText.clean(user, MAX_TEXT).intern();
+        name = PrintableText.clean(name, MAX_NAME).intern();
+        program = PrintableText.clean(program, MAX_NAME).intern();
+        slurmJob = PrintableText.clean(slurmJob, MAX_NAME).intern();
+        formerId = PrintableText.clean(formerId, MAX_NAME).intern();
+    }
+
+    public static JobLabels of(Starter starter, String user, String name, String slurmJob, int requestedGpus) {
+        return new JobLabels(starter, user, false, name, name, slurmJob, null, requestedGpus, "");
+    }
+
+    public JobLabels withUser(String other, boolean isGuess) {
+        return new JobLabels(starter, other, isGuess, name, program, slurmJob, group, requestedGpus, formerId);
+    }
+
+    public JobLabels withName(String other) {
+        return new JobLabels(starter, user, isUserGuessed, other, program, slurmJob, group, requestedGpus, formerId);
+    }
+
+    /** The first group stays, because a restart of the workers can change it. */
+    public JobLabels withWorker(String otherProgram, @Nullable Long otherGroup) {
+        return new JobLabels(
+                starter,
+                user,
+                isUserGuessed,
+                name,
+                otherProgram,
+                slurmJob,
+                group == null ? otherGroup : group,
+                requestedGpus,
+                formerId);
+    }
+
+    public JobLabels withSlurmJob(String id) {
+        return new JobLabels(starter, user, isUserGuessed, name, program, id, group, requestedGpus, formerId);
+    }
+}

@@ -1,0 +1,116 @@
+package org.corelink.job;
+
+import java.time.Instant;
+import java.util.List;
+import org.corelink.node.usage.ExitReason;
+import org.corelink.shared.PrintableText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One job on one node. A job on several nodes has a record on each.
+ *
+ * @param number its ID on its node, which is never reused; 0 if the node runs a release without records
+ * @param submitted when it was queued, or else when it started
+ * @param start when it got its GPUs; null if it is queued or never started
+ * @param gpus those that it has or had, by index
+ * @param result null until it is over
+ * @param command null on other nodes, or if unknown
+ */
+public record JobRecord(
+        long number,
+        JobLabels labels,
+        Instant submitted,
+        @Nullable Instant start,
+        List<GpuUse> gpus,
+        Processes processes,
+        @Nullable JobResult result,
+        JobSummary summary,
+        @Nullable JobCommand command) {
+    public JobRecord {
+        gpus = List.copyOf(gpus);
+    }
+
+    /**
+     * A GPU that the job has or had.
+     *
+     * @param pids the job's processes on it now
+     * @param left when the last of them left it; null while it has some, or if it never had any
+     */
+    public record GpuUse(
+            int index,
+            List<Long> pids,
+            WorkerActivity activity,
+            @Nullable Instant left) {
+        public GpuUse {
+            pids = List.copyOf(pids);
+        }
+
+        public static GpuUse unused(int index) {
+            return new GpuUse(index, List.of(), WorkerActivity.UNKNOWN, null);
+        }
+
+        public boolean wasUsed() {
+            return !pids.isEmpty() || left != null;
+        }
+
+        /** The same GPU without processes. */
+        public GpuUse leftAt(Instant time) {
+            return pids.isEmpty() ? this : new GpuUse(index, List.of(), WorkerActivity.UNKNOWN, time);
+        }
+    }
+
+    /**
+     * What is known about the job's processes besides their GPUs.
+     *
+     * @param launchers the running processes above the workers, topmost first
+     * @param restarts how often its launcher has restarted the workers
+     * @param exits of workers that failed, earliest first
+     */
+    public record Processes(List<Long> launchers, int restarts, List<WorkerExit> exits, boolean isSuspended) {
+        public static final Processes NONE = new Processes(List.of(), 0, List.of(), false);
+
+        public Processes {
+            launchers = List.copyOf(launchers);
+            exits = List.copyOf(exits);
+        }
+    }
+
+    public record WorkerExit(int gpu, ExitReason reason, Instant time) {}
+
+    /** The command line and working directory. They can hold secrets, so they stay on the node. Either is empty if unknown. */
+    public record JobCommand(String line, String directory) {
+        private static final int MAX_LENGTH = 400;
+
+        public JobCommand {
+            line = PrintableText.clean(line, MAX_LENGTH);
+            directory = PrintableText.clean(directory, MAX_LENGTH).intern();
+        }
+    }
+
+    public boolean isOver() {
+        return result != null;
+    }
+
+    public boolean isQueued() {
+        return start == null && result == null;
+    }
+
+    /** When it started, or was queued if it never did. */
+    public Instant begin() {
+        return start == null ? submitted : start;
+    }
+
+    /** The same job after its end. */
+    public JobRecord ended(JobResult end) {
+        return new JobRecord(
+                number,
+                labels,
+                submitted,
+                start,
+                gpus.stream().map(gpu -> gpu.leftAt(end.time())).toList(),
+                new Processes(List.of(), processes.restarts(), processes.exits(), false),
+                end,
+                summary,
+                command);
+    }
+}

@@ -1,0 +1,229 @@
+package org.corelink.job;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.corelink.job.JobRecord.GpuUse;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.JobRecord.Processes;
+import org.corelink.job.JobRecord.WorkerExit;
+import org.corelink.node.usage.ExitReason;
+import org.corelink.problem.DetailJson;
+import org.corelink.shared.EnumWords;
+import org.corelink.shared.JsonFields;
+import org.corelink.shared.JsonObject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record on disk and on the network. Times are milliseconds since 1970. Missing fields are unknown, empty or false, and readers ignore
+ * unknown ones.
+ */
+public final class JobRecordJson {
+    private static final long MAX_MILLIS = Instant.parse("9999-01-01T00:00:00Z").toEpochMilli();
+
+    /** Linux needs at most 22 bits for a process ID. */
+    private static final long MAX_PID = 1 << 22;
+
+    private static final int MAX_GPU = 999;
+
+    private JobRecordJson() {}
+
+    /** Everything but the command. */
+    public static void writeShared(JsonFields json, JobRecord job) {
+        JobLabels labels = job.labels();
+        json.number("number", job.number())
+                .text("starter", EnumWords.of(labels.starter()))
+                .requiredText("user", labels.user())
+                .flag("guessed", labels.isUserGuessed() ? (Boolean) true : null)
+                .requiredText("name", labels.name())
+                .text("program", labels.program().equals(labels.name()) ? null : labels.program())
+                .text("slurmJob", labels.slurmJob())
+                .number("group", labels.group())
+                .number("requested", labels.requestedGpus())
+                .text("formerId", labels.formerId())
+                .number("submitted", millis(job.submitted()))
+                .number("start", millis(job.start()))
+                .objects("gpus", job.gpus(), JobRecordJson::write);
+        if (!job.processes().equals(Processes.NONE)) {
+            json.object("processes", fields -> write(fields, job.processes()));
+        }
+        JobResult result = job.result();
+        if (result != null) {
+            json.object("result", fields -> write(fields, result));
+        }
+        if (job.summary().seconds() > 0) {
+            json.object("summary", fields -> write(fields, job.summary()));
+        }
+    }
+
+    /** For the job's own node. */
+    public static void writeAll(JsonFields json, JobRecord job) {
+        writeShared(json, job);
+        JobCommand command = job.command();
+        if (command != null) {
+            json.requiredText("command", command.line()).text("directory", command.directory());
+        }
+    }
+
+    private static void write(JsonFields json, GpuUse gpu) {
+        json.number("index", gpu.index()).number("left", millis(gpu.left()));
+        if (!gpu.pids().isEmpty()) {
+            json.numbers("pids", gpu.pids().stream().map(Long::intValue).toList())
+                    .text("activity", EnumWords.of(gpu.activity()));
+        }
+    }
+
+    private static void write(JsonFields json, Processes processes) {
+        json.numbers(
+                        "launchers",
+                        processes.launchers().stream().map(Long::intValue).toList())
+                .number("restarts", processes.restarts())
+                .flag("suspended", processes.isSuspended())
+                .objects(
+                        "exits",
+                        processes.exits(),
+                        (fields, exit) -> DetailJson.writeExit(
+                                fields.number("gpu", exit.gpu()).number("time", millis(exit.time())), exit.reason()));
+    }
+
+    private static void write(JsonFields json, JobResult result) {
+        json.text("state", result.state().key())
+                .text("cause", EnumWords.of(result.cause()))
+                .text("source", EnumWords.of(result.source()))
+                .number("time", millis(result.time()))
+                .number("noticed", millis(result.noticed()));
+        DetailJson.writeExit(json, result.exit());
+    }
+
+    private static void write(JsonFields json, JobSummary summary) {
+        json.number("seconds", summary.seconds())
+                .number("utilization", rounded(summary.utilizationPercent()))
+                .number("gpuMiB", summary.peakGpuMemoryMiB())
+                .number("ramMiB", summary.peakRamMiB())
+                .number("wattHours", rounded(summary.energyWattHours()))
+                .number("throttled", summary.throttledSeconds());
+    }
+
+    /** To two decimals. */
+    public static @Nullable Double rounded(@Nullable Double value) {
+        return value == null ? null : (Double) (Math.round(value * 100) / 100.0);
+    }
+
+    public static @Nullable Long millis(@Nullable Instant time) {
+        return time == null ? null : (Long) time.toEpochMilli();
+    }
+
+    /** @throws IllegalArgumentException if it isn't a record */
+    public static JobRecord read(JsonObject json) {
+        String name = json.requiredText("name");
+        JobLabels labels = new JobLabels(
+                json.constant("starter", JobLabels.Starter.OTHER),
+                json.requiredText("user"),
+                json.flag("guessed"),
+                name,
+                json.text("program").orElse(name),
+                json.text("slurmJob").orElse(""),
+                json.number("group").orElse(null),
+                (int) within(json.number("requested").orElse(0L), 0, MAX_GPU),
+                json.text("formerId").orElse(""));
+        return new JobRecord(
+                within(json.requiredNumber("number"), 0, Long.MAX_VALUE),
+                labels,
+                requiredTime(json, "submitted"),
+                time(json, "start"),
+                json.list("gpus", JsonObject.class).stream()
+                        .map(JobRecordJson::gpu)
+                        .toList(),
+                processes(json.object("processes")),
+                result(json.object("result")),
+                summary(json.object("summary")),
+                json.text("command")
+                        .map(line -> new JobCommand(line, json.text("directory").orElse("")))
+                        .orElse(null));
+    }
+
+    private static GpuUse gpu(JsonObject json) {
+        return new GpuUse(
+                index(json, "index"),
+                pids(json, "pids"),
+                json.constant("activity", WorkerActivity.UNKNOWN),
+                time(json, "left"));
+    }
+
+    private static Processes processes(JsonObject json) {
+        List<WorkerExit> exits = new ArrayList<>();
+        for (JsonObject exit : json.list("exits", JsonObject.class)) {
+            ExitReason reason = DetailJson.readExit(exit);
+            if (reason != null) {
+                exits.add(new WorkerExit(index(exit, "gpu"), reason, requiredTime(exit, "time")));
+            }
+        }
+        return json.fields().isEmpty()
+                ? Processes.NONE
+                : new Processes(
+                        pids(json, "launchers"),
+                        json.number("restarts").orElse(0L).intValue(),
+                        exits,
+                        json.flag("suspended"));
+    }
+
+    private static @Nullable JobResult result(JsonObject json) {
+        if (json.fields().isEmpty()) {
+            return null;
+        }
+        JobState state = json.constant("state", JobState.UNKNOWN);
+        return state.isOver()
+                ? new JobResult(
+                        state,
+                        json.constant("cause", JobResult.Cause.EXIT),
+                        DetailJson.readExit(json),
+                        json.constant("source", JobResult.Source.NONE),
+                        requiredTime(json, "time"),
+                        requiredTime(json, "noticed"))
+                : JobResult.unknown(requiredTime(json, "time"), requiredTime(json, "noticed"));
+    }
+
+    private static JobSummary summary(JsonObject json) {
+        return json.fields().isEmpty()
+                ? JobSummary.UNKNOWN
+                : new JobSummary(
+                        json.requiredNumber("seconds"),
+                        decimal(json, "utilization"),
+                        json.number("gpuMiB").orElse(null),
+                        json.number("ramMiB").orElse(null),
+                        decimal(json, "wattHours"),
+                        json.number("throttled").orElse(null));
+    }
+
+    private static @Nullable Double decimal(JsonObject json, String name) {
+        return json.fields().get(name) instanceof Number number && Double.isFinite(number.doubleValue())
+                ? (Double) number.doubleValue()
+                : null;
+    }
+
+    /** These IDs end up in a kill command, where 0 and negative numbers mean whole process groups. */
+    private static List<Long> pids(JsonObject json, String name) {
+        return json.list(name, Long.class).stream()
+                .map(pid -> within(pid, 1, MAX_PID))
+                .toList();
+    }
+
+    private static int index(JsonObject json, String name) {
+        return (int) within(json.requiredNumber(name), 0, MAX_GPU);
+    }
+
+    public static @Nullable Instant time(JsonObject json, String name) {
+        return json.number(name).isEmpty() ? null : requiredTime(json, name);
+    }
+
+    public static Instant requiredTime(JsonObject json, String name) {
+        return Instant.ofEpochMilli(within(json.requiredNumber(name), -MAX_MILLIS, MAX_MILLIS));
+    }
+
+    private static long within(long value, long min, long max) {
+        if (value < min || value > max) {
+            throw new IllegalArgumentException(value + " is out of range");
+        }
+        return value;
+    }
+}

@@ -1,0 +1,207 @@
+package org.corelink.job.cluster;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.cluster.NodeView;
+import org.corelink.gossip.NodeId;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the records of all nodes into the jobs of the cluster, and watches the running ones for stalls. Thread-safe. */
+public final class JobTracker {
+    /** Lists show the jobs that ended within this time, unless they are asked for more. */
+    public static final Duration RECENT = Duration.ofHours(1);
+
+    private static final long SAMPLE = Duration.ofSeconds(10).toNanos();
+
+    /** How long a job is listed while its nodes are offline. A stalled job is listed as long as one of its nodes is known. */
+    private static final Duration MISSING = Duration.ofDays(1);
+
+    private final Replicas replicas = new Replicas();
+
+    /** By the ID of each part of a running job. */
+    private Map<String, ProgressWatch> watches = new HashMap<>();
+
+    /** The recent jobs whose end has been reported. */
+    private final Set<String> reported = new HashSet<>();
+
+    private @Nullable Instant started;
+    private long sampledNanos;
+    private long version = -1;
+    private volatile Lists lists = new Lists(List.of(), List.of(), Set.of(), Instant.EPOCH);
+
+    private record Lists(List<JobStatus> open, List<JobStatus> ended, Set<NodeId> online, Instant time) {}
+
+    public Replicas replicas() {
+        return replicas;
+    }
+
+    /** The jobs that have started and aren't over, the most GPUs first. */
+    public List<JobStatus> runs() {
+        return lists.open.stream()
+                .filter(status -> status.state() != JobState.QUEUED)
+                .toList();
+    }
+
+    /** The jobs that ended in the last hour, the latest first. */
+    public List<JobStatus> ended() {
+        return lists.ended;
+    }
+
+    /** Queued, running and recently ended jobs from the same moment, so that each appears exactly once. */
+    public List<JobStatus> all() {
+        return all(lists);
+    }
+
+    private static List<JobStatus> all(Lists current) {
+        return Stream.concat(current.open.stream(), current.ended.stream()).toList();
+    }
+
+    /** The same with the jobs that ended within a longer period. */
+    public List<JobStatus> all(Duration period) {
+        Lists current = lists;
+        if (period.compareTo(RECENT) <= 0) {
+            return all(current);
+        }
+        Instant since = current.time.minus(period);
+        List<JobStatus> recent = all(current);
+        Set<String> listed = recent.stream()
+                .flatMap(status -> status.job().parts().stream())
+                .map(JobPart::id)
+                .collect(Collectors.toSet());
+        Stream<List<JobPart>> older = JobGrouping.group(replicas.select(since)).stream()
+                .filter(parts -> parts.stream().map(JobPart::id).noneMatch(listed::contains));
+        return Stream.concat(recent.stream(), ended(older, current.online, since, current.time).stream())
+                .toList();
+    }
+
+    private static List<JobStatus> ended(Stream<List<JobPart>> jobs, Set<NodeId> online, Instant since, Instant now) {
+        return jobs.filter(parts -> JobOutcome.isOver(parts, online::contains, now))
+                .map(parts -> JobOutcome.of(parts, now))
+                .filter(status -> !result(status).noticed().isBefore(since))
+                .sorted(Comparator.comparing(
+                                (JobStatus status) -> result(status).time())
+                        .reversed())
+                .toList();
+    }
+
+    private static JobResult result(JobStatus status) {
+        return Objects.requireNonNull(status.result());
+    }
+
+    /** Applies the newest view and records. Called about once a second. Returns the jobs whose result has just become final. */
+    public synchronized List<JobStatus> look(ClusterView view, Moment now) {
+        boolean isSample = started == null || now.nanos() - sampledNanos >= SAMPLE;
+        Instant first = started == null ? now.time().minusSeconds(10) : started;
+        started = first;
+        sampledNanos = isSample ? now.nanos() : sampledNanos;
+        replicas.update(view, isSample, now.time());
+        long latest = replicas.version();
+        if (!isSample && latest == version) {
+            return List.of();
+        }
+        version = latest;
+        rebuild(view.byId(), isSample, now);
+        reported.retainAll(lists.ended.stream().map(status -> status.job().id()).collect(Collectors.toSet()));
+        return lists.ended.stream()
+                .filter(status -> status.isFinal()
+                        && !result(status).noticed().isBefore(first)
+                        && reported.add(status.job().id()))
+                .toList();
+    }
+
+    private void rebuild(Map<NodeId, NodeView> nodes, boolean isSample, Moment now) {
+        Set<NodeId> online = nodes.values().stream()
+                .filter(NodeView::isAlive)
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
+        Instant since = now.time().minus(RECENT);
+        List<List<JobPart>> jobs = JobGrouping.group(replicas.select(since));
+        Map<String, ProgressWatch> next = new HashMap<>();
+        List<JobStatus> open = new ArrayList<>();
+        for (List<JobPart> parts : jobs) {
+            if (!JobOutcome.isOver(parts, online::contains, now.time())) {
+                ProgressWatch watch = parts.stream()
+                        .map(part -> watches.get(part.id()))
+                        .filter(Objects::nonNull)
+                        .findFirst()
+                        .orElseGet(ProgressWatch::new);
+                parts.forEach(part -> next.put(part.id(), watch));
+                status(JobGrouping.present(parts, nodes), watch, nodes, isSample, now)
+                        .ifPresent(open::add);
+            }
+        }
+        watches = next;
+        open.sort(Comparator.comparingInt(status -> -status.job().gpus().size()));
+        lists = new Lists(List.copyOf(open), ended(jobs.stream(), online, since, now.time()), online, now.time());
+    }
+
+    /** Empty if the job isn't listed. Slurm's allocations are listed as such until they use a GPU. */
+    private static Optional<JobStatus> status(
+            Job job, ProgressWatch watch, Map<NodeId, NodeView> nodes, boolean isSample, Moment now) {
+        boolean isOnline = job.parts().stream()
+                .filter(part -> !part.record().isOver())
+                .map(part -> nodes.get(part.node()))
+                .anyMatch(node -> node != null && node.isAlive());
+        if (!job.hasStarted()) {
+            return Optional.of(new JobStatus(job, JobState.QUEUED, JobStatus.Progress.NONE, List.of(), null, false))
+                    .filter(_ -> isOnline);
+        }
+        if (job.records()
+                .allMatch(record -> record.labels().starter() == JobLabels.Starter.SLURM
+                        && record.gpus().stream().noneMatch(JobRecord.GpuUse::wasUsed))) {
+            return Optional.empty();
+        }
+        if (isSample || (isOnline && watch.isNew())) {
+            watch.sample(job, nodes, now);
+        }
+        JobStatus status = watch.status(job, isOnline, now.time());
+        return Optional.of(status)
+                .filter(_ -> job.parts().stream()
+                        .anyMatch(part -> part.lastOnline().isAfter(now.time().minus(MISSING))
+                                || (status.isStalled() && nodes.containsKey(part.node()))));
+    }
+
+    /** The watches of the running jobs, by their IDs. */
+    synchronized Map<String, ProgressWatch.Saved> saveWatches() {
+        return runs().stream()
+                .filter(status -> status.job().gpus().size() > 1 || status.isStalled())
+                .map(status -> status.job().id())
+                .distinct()
+                .collect(Collectors.toMap(
+                        id -> id, id -> Objects.requireNonNull(watches.get(id)).save()));
+    }
+
+    synchronized void restoreWatch(String id, ProgressWatch.Saved saved) {
+        watches.putIfAbsent(id, new ProgressWatch(saved));
+    }
+
+    /** Lists the restored jobs, so that a stall's alert doesn't end before the first {@link #look}. */
+    synchronized void publish(Instant now) {
+        rebuild(Map.of(), false, new Moment(now, 0));
+    }
+
+    /** Replaces the jobs on the nodes that {@code earlier} has followed. */
+    synchronized void adopt(JobTracker earlier) {
+        replicas.adopt(earlier.replicas);
+        watches.putAll(earlier.watches);
+        reported.addAll(earlier.reported);
+        version = -1;
+    }
+}

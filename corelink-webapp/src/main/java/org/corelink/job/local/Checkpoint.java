@@ -1,0 +1,86 @@
+package org.corelink.job.local;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.corelink.exec.ProcessContainer;
+import org.corelink.gpu.Launcher;
+import org.corelink.job.Exit;
+import org.corelink.job.JobRecordJson;
+import org.corelink.job.JobState;
+import org.corelink.linux.RunningProcess;
+import org.corelink.problem.DetailJson;
+import org.corelink.shared.EnumWords;
+import org.corelink.shared.JsonFields;
+import org.corelink.shared.JsonObject;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the server needs to go on with an unfinished job after a restart.
+ *
+ * @param boot of the host, to which the processes belong
+ * @param time when the job was last known to be queued or running
+ * @param command the process of {@code corelink run}; null for other jobs
+ * @param launchers those that are still running
+ * @param exit the result so far, if a launcher has exited
+ * @param killed when it was killed through CoreLink
+ */
+record Checkpoint(
+        String boot,
+        Instant time,
+        @Nullable RunningProcess command,
+        List<Launcher> launchers,
+        @Nullable ProcessContainer container,
+        @Nullable Exit exit,
+        @Nullable Instant killed) {
+    void write(JsonFields json) {
+        json.requiredText("boot", boot)
+                .number("time", JobRecordJson.millis(time))
+                .number("killed", JobRecordJson.millis(killed))
+                .objects(
+                        "launchers",
+                        launchers,
+                        (fields, each) -> write(fields, each.process())
+                                .text("evidence", EnumWords.of(each.evidence()))
+                                .text("kind", EnumWords.of(each.kind())));
+        if (command != null) {
+            json.object("command", fields -> write(fields, command));
+        }
+        if (container != null) {
+            json.text("container", container.id()).text("engine", container.program());
+        }
+        if (exit != null) {
+            DetailJson.writeExit(
+                    json.text("state", exit.state().key()).number("uptime", exit.uptimeSeconds()), exit.reason());
+        }
+    }
+
+    private static JsonFields write(JsonFields json, RunningProcess process) {
+        return json.number("pid", process.pid()).number("uid", process.uid()).number("start", process.start());
+    }
+
+    static Checkpoint read(JsonObject json) {
+        JsonObject command = json.object("command");
+        JobState state = json.constant("state", JobState.RUNNING);
+        return new Checkpoint(
+                json.requiredText("boot"),
+                JobRecordJson.requiredTime(json, "time"),
+                command.fields().isEmpty() ? null : process(command),
+                json.list("launchers", JsonObject.class).stream()
+                        .map(each -> Launcher.of(
+                                process(each),
+                                each.constant("evidence", Launcher.Evidence.PROCESS_TREE),
+                                each.constant("kind", Launcher.Kind.PLAIN)))
+                        .toList(),
+                json.text("container")
+                        .map(id -> new ProcessContainer(
+                                id, json.text("engine").equals(Optional.of("podman")) ? "podman" : "docker"))
+                        .orElse(null),
+                state.isOver() ? new Exit(state, DetailJson.readExit(json), json.requiredNumber("uptime")) : null,
+                JobRecordJson.time(json, "killed"));
+    }
+
+    private static RunningProcess process(JsonObject json) {
+        return new RunningProcess(json.requiredNumber("pid"), json.requiredNumber("uid"), json.requiredNumber("start"));
+    }
+}

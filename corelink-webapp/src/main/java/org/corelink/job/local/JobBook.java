@@ -1,0 +1,295 @@
+package org.corelink.job.local;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.corelink.job.Exit;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobSummary;
+import org.corelink.job.NodeJobs;
+import org.corelink.job.local.JobJournal.Entry;
+import org.corelink.job.local.JobJournal.Header;
+import org.corelink.job.local.JobJournal.ServerState;
+import org.corelink.linux.RunningProcess;
+import org.corelink.node.machine.PreviousBoot;
+import org.corelink.node.usage.ExitReason;
+import org.jspecify.annotations.Nullable;
+
+/** This node's open jobs and records. It gives out their numbers, and decides what is stored when. One thread at a time. */
+final class JobBook {
+    static final int MAX_RECORDS = 20_000;
+    static final Duration KEPT = Duration.ofDays(30);
+
+    /** How exactly the time of a power cut is known. */
+    private static final long CHECKPOINT_SECONDS = 60;
+
+    private static final long RETRY_SECONDS = 5;
+    private static final long EXPIRY_SECONDS = 3_600;
+
+    /** How long the cause of a reboot can take to be found. */
+    private static final long BOOT_TIMEOUT_SECONDS = 120;
+
+    /** A shutdown stops jobs and the server at about the same time. */
+    private static final Duration SHUTDOWN = Duration.ofSeconds(20);
+
+    /** SIGHUP and SIGTERM, also as a shell reports them. */
+    private static final Set<ExitReason> SHUTDOWN_EXITS = Set.of(
+            new ExitReason.Signal(1), new ExitReason.Signal(15), new ExitReason.Code(129), new ExitReason.Code(143));
+
+    private final JobJournal journal;
+    private final String boot;
+    private final NodeJobs records = new NodeJobs();
+    private final Set<OpenJob> open = new LinkedHashSet<>();
+    private final Map<OpenJob, Checkpoint> restored = new HashMap<>();
+
+    /** Jobs of an earlier boot, until it is known how that ended. */
+    private final List<Entry> interrupted = new ArrayList<>();
+
+    private final Header loaded;
+    private final long started;
+    private long lastNumber;
+    private long flushed;
+
+    /** The latest end of a record that was removed. */
+    private Instant trimmed = Instant.EPOCH;
+
+    JobBook(Path data, String boot, Tick now) {
+        this.boot = boot;
+        journal = new JobJournal(data);
+        started = now.seconds();
+        Map<Long, Entry> unfinished = new TreeMap<>();
+        loaded = journal.load(entry -> load(entry, unfinished, now));
+        lastNumber = Math.max(lastNumber, loaded.lastNumber());
+        unfinished.values().forEach(entry -> restore(entry, now));
+        if (loaded.server() == ServerState.HOST_STOPPED && loaded.time().isBefore(now.at(Duration.ZERO))) {
+            records.select(job -> isStoppedByShutdown(job, loaded.time()))
+                    .forEach(job -> end(job.ended(afterReboot(job, now))));
+        }
+    }
+
+    private void load(Entry entry, Map<Long, Entry> unfinished, Tick now) {
+        JobRecord known = records.find(entry.job());
+        lastNumber = Math.max(lastNumber, entry.job().number());
+        if (entry.job().isOver()) {
+            unfinished.remove(entry.job().number());
+            records.put(entry.job());
+            records.trim(MAX_RECORDS, now.time().minus(KEPT));
+        } else if (known == null) {
+            unfinished.put(entry.job().number(), entry);
+        }
+    }
+
+    private void restore(Entry entry, Tick now) {
+        Checkpoint checkpoint = Objects.requireNonNull(entry.checkpoint());
+        if (checkpoint.boot().equals(boot)) {
+            OpenJob job = new OpenJob(entry.job(), checkpoint);
+            open.add(job);
+            restored.put(job, checkpoint);
+            records.put(entry.job());
+        } else if (loaded.server() == ServerState.RUNNING) {
+            interrupted.add(entry);
+        } else {
+            // If only the server was stopped, the job may have ended long before the reboot.
+            JobResult unknown = JobResult.unknown(lastAlive(entry), now.time());
+            end(entry.job()
+                    .ended(
+                            loaded.server() == ServerState.HOST_STOPPED
+                                            || entry.job().isQueued()
+                                    ? afterShutdown(entry, unknown)
+                                    : unknown));
+        }
+    }
+
+    /** Queued jobs have no checkpoints of their own. */
+    private Instant lastAlive(Entry entry) {
+        Instant own = Objects.requireNonNull(entry.checkpoint()).time();
+        return entry.job().isQueued() && loaded.time().isAfter(own) ? loaded.time() : own;
+    }
+
+    /** The server can have seen an exit in its last second. */
+    private static JobResult afterShutdown(Entry entry, JobResult unknown) {
+        Checkpoint checkpoint = Objects.requireNonNull(entry.checkpoint());
+        Exit exit = checkpoint.launchers().isEmpty() ? checkpoint.exit() : null;
+        JobResult seen = exit == null ? unknown : JobResult.of(exit, unknown.time(), unknown.noticed());
+        return seen.exit() == null || SHUTDOWN_EXITS.contains(seen.exit())
+                ? seen.because(PreviousBoot.End.SHUTDOWN)
+                : seen;
+    }
+
+    private static boolean isStoppedByShutdown(JobRecord job, Instant shutdown) {
+        JobResult result = job.result();
+        return result != null
+                && result.cause() == JobResult.Cause.EXIT
+                && result.exit() != null
+                && SHUTDOWN_EXITS.contains(result.exit())
+                && result.time().isAfter(shutdown.minus(SHUTDOWN));
+    }
+
+    private static JobResult afterReboot(JobRecord job, Tick now) {
+        JobResult result = Objects.requireNonNull(job.result());
+        return new JobResult(result.state(), result.cause(), result.exit(), result.source(), result.time(), now.time())
+                .because(PreviousBoot.End.SHUTDOWN);
+    }
+
+    /** Whether a shutdown of the host would change the result of any job. */
+    boolean mayBeInterrupted(Tick now) {
+        return !open.isEmpty()
+                || !records.select(job -> isStoppedByShutdown(job, now.time())).isEmpty();
+    }
+
+    /** Ends the jobs of the previous boot. {@code previous} is null until its end is known. */
+    void endInterrupted(@Nullable PreviousBoot previous, Tick now) {
+        if (previous != null || now.seconds() - started > BOOT_TIMEOUT_SECONDS) {
+            for (Entry entry : interrupted) {
+                JobResult unknown = JobResult.unknown(lastAlive(entry), now.time());
+                end(entry.job().ended(unknown.because(previous == null ? PreviousBoot.End.UNKNOWN : previous.end())));
+            }
+            interrupted.clear();
+        }
+    }
+
+    NodeJobs records() {
+        return records;
+    }
+
+    /** The open jobs of the last run of the server. */
+    Map<OpenJob, Checkpoint> restored() {
+        return restored;
+    }
+
+    List<OpenJob> open() {
+        return List.copyOf(open);
+    }
+
+    /** A job that nobody sees until it is {@linkplain #publish published}. */
+    OpenJob create(
+            JobLabels labels,
+            Instant submitted,
+            @Nullable JobCommand command,
+            @Nullable RunningProcess runProcess,
+            Tick now) {
+        JobRecord record = new JobRecord(
+                ++lastNumber,
+                labels,
+                submitted,
+                null,
+                List.of(),
+                JobRecord.Processes.NONE,
+                null,
+                JobSummary.UNKNOWN,
+                command);
+        OpenJob job = new OpenJob(record, new Checkpoint(boot, now.time(), runProcess, List.of(), null, null, null));
+        open.add(job);
+        return job;
+    }
+
+    /** Numbers a record of an earlier release. Returns its open job; null if it is over, or already known. */
+    @Nullable
+    OpenJob adopt(JobRecord former, Instant lastAlive) {
+        if (!records.select(
+                        job -> job.labels().formerId().equals(former.labels().formerId()))
+                .isEmpty()) {
+            return null;
+        }
+        JobRecord record = new JobRecord(
+                ++lastNumber,
+                former.labels(),
+                former.submitted(),
+                former.start(),
+                former.gpus(),
+                former.processes(),
+                former.result(),
+                former.summary(),
+                null);
+        if (record.isOver()) {
+            end(record);
+            return null;
+        }
+        OpenJob job = new OpenJob(record, new Checkpoint(boot, lastAlive, null, List.of(), null, null, null));
+        open.add(job);
+        publish(job);
+        return job;
+    }
+
+    /** Makes changes visible. Measurements alone are none, or each job would cause cluster traffic all the time. */
+    void publish(OpenJob job) {
+        JobRecord now = job.toRecord();
+        JobRecord before = records.find(now);
+        if (before == null
+                || !Objects.equals(before.start(), now.start())
+                || !before.labels().equals(now.labels())) {
+            save(job);
+        }
+        records.put(new JobRecord(
+                now.number(),
+                now.labels(),
+                now.submitted(),
+                now.start(),
+                now.gpus(),
+                now.processes(),
+                null,
+                JobSummary.UNKNOWN,
+                now.command()));
+    }
+
+    void save(OpenJob job) {
+        journal.add(entry(job));
+    }
+
+    private Entry entry(OpenJob job) {
+        return new Entry(job.toRecord(), job.checkpoint(boot));
+    }
+
+    void end(OpenJob job, JobResult result) {
+        open.remove(job);
+        end(job.toRecord().ended(result));
+    }
+
+    private void end(JobRecord job) {
+        records.put(job);
+        journal.add(new Entry(job, null));
+    }
+
+    boolean isFlushDue(Tick now) {
+        long age = now.seconds() - flushed;
+        if (journal.isFailing()) {
+            return age >= RETRY_SECONDS;
+        }
+        return journal.hasUnsaved() || (!open.isEmpty() && age >= CHECKPOINT_SECONDS) || age >= EXPIRY_SECONDS;
+    }
+
+    /** Prepares a write. Running the result waits for the disk, so do that without a lock. */
+    Runnable flush(Tick now, ServerState server) {
+        flushed = now.seconds();
+        Instant expired = now.time().minus(KEPT);
+        trimmed = records.trim(MAX_RECORDS, expired).orElse(trimmed);
+        List<Entry> running = Stream.concat(
+                        interrupted.stream(),
+                        open.stream().filter(job -> !job.isQueued()).map(this::entry))
+                .toList();
+        // Until the jobs of the previous boot have their result, its end must stay known.
+        Header header = new Header(lastNumber, interrupted.isEmpty() ? server : ServerState.RUNNING, now.time());
+        Instant oldest = Stream.concat(
+                        Stream.of(trimmed.isAfter(expired) ? trimmed : expired),
+                        open.stream()
+                                .filter(OpenJob::isQueued)
+                                .map(job -> job.toRecord().submitted()))
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        journal.prepare(new JobJournal.Snapshot(header, running, oldest));
+        return journal::flush;
+    }
+}

@@ -1,0 +1,413 @@
+package org.corelink.job.local;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.exec.Pods;
+import org.corelink.exec.ProcessContainer;
+import org.corelink.exec.UserName;
+import org.corelink.gpu.Gpu;
+import org.corelink.gpu.Launcher;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobLabels.Starter;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.JobResult;
+import org.corelink.job.LauncherReport;
+import org.corelink.job.NodeJobs;
+import org.corelink.job.local.JobJournal.ServerState;
+import org.corelink.linux.RunningProcess;
+import org.corelink.linux.Uptime;
+import org.corelink.node.HostReading;
+import org.corelink.node.LegacyText;
+import org.corelink.node.NodeState;
+import org.corelink.node.machine.KernelLog;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.shared.Impure;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the records of this node's jobs. {@code corelink run} reports its jobs directly. Slurm's are found by their allocations, and all others
+ * by their GPU processes. Thread-safe.
+ */
+@Impure
+public final class JobRecorder implements AutoCloseable {
+    /** Setting the clock by less moves no times. */
+    private static final Duration CLOCK_STEP = Duration.ofSeconds(5);
+
+    /** A longer pause, as in a suspend, isn't measured. */
+    private static final long MAX_SAMPLE_SECONDS = 60;
+
+    private final JobHost host;
+    private final Supplier<Tick> clock;
+    private final LocalJobs launchers;
+    private final JobBook book;
+    private final Map<OpenJob, ResultQuery> queries = new HashMap<>();
+
+    /** The launchers that belong to a record. */
+    private final Set<LocalJob> attached = Collections.newSetFromMap(new WeakHashMap<>());
+
+    /** Queued jobs whose command is connected, which proves that it's alive. */
+    private final Set<RunningProcess> connected = new HashSet<>();
+
+    /** Slurm's allocations that have or had a record. */
+    private final Set<String> allocations = new HashSet<>();
+
+    private Supplier<Map<String, RunningProcess>> leases = Map::of;
+    private Tick last;
+
+    public JobRecorder(Path data, Optional<KernelLog> kernel) {
+        this(data, new LinuxJobHost(kernel), () -> new Tick(Instant.now(), Uptime.now()));
+    }
+
+    JobRecorder(Path data, JobHost host, Supplier<Tick> clock) {
+        this.host = host;
+        this.clock = clock;
+        last = clock.get();
+        launchers = new LocalJobs(host);
+        book = new JobBook(data, host.boot(), last);
+        book.restored().forEach(this::resume);
+        book.records()
+                .select(job -> job.labels().starter() == Starter.SLURM
+                        && job.result() != null
+                        && job.result().noticed().isAfter(last.time().minus(JobResult.REACTION)))
+                .forEach(job -> allocations.add(job.labels().slurmJob()));
+        book.flush(last, ServerState.RUNNING).run();
+    }
+
+    private void resume(OpenJob job, Checkpoint checkpoint) {
+        for (Launcher launcher : checkpoint.launchers()) {
+            if (host.isRunning(launcher.process())) {
+                attach(job, launchers.watch(launcher, last.seconds()));
+            } else {
+                job.onUnseenExit();
+            }
+        }
+    }
+
+    private void attach(OpenJob job, LocalJob launcher) {
+        job.attach(launcher);
+        attached.add(launcher);
+    }
+
+    /** All records of this node. */
+    public NodeJobs records() {
+        return book.records();
+    }
+
+    /** The launchers that use or have just used GPUs. */
+    public List<LauncherReport> launchers() {
+        return launchers.reports();
+    }
+
+    /** Adds what nodes of earlier releases need to follow this node's jobs. */
+    public HostReading addTo(HostReading reading) {
+        return launchers.addTo(reading);
+    }
+
+    /** @param holders the process that keeps the GPUs of each job of {@code corelink run}, by its {@code CORELINK_RUN}; must not block */
+    public synchronized void useLeases(Supplier<Map<String, RunningProcess>> holders) {
+        leases = holders;
+    }
+
+    /** The job has to wait. After a restart of the server, it keeps its record. */
+    public synchronized void onQueued(RunRequest request) {
+        connected.add(request.process());
+        book.publish(runJob(request, clock.get()));
+    }
+
+    /** The command no longer waits. Unless it has started or asks again, the job is cancelled when its process exits. */
+    public synchronized void onDisconnected(RunningProcess process) {
+        if (connected.remove(process)) {
+            Tick now = clock.get();
+            book.open().stream()
+                    .filter(job -> job.isQueued() && process.equals(job.runProcess()))
+                    .forEach(job -> job.update(Set.of(), true, now));
+        }
+    }
+
+    /** Call this before the command starts, so that no exit is missed. Returns when the record is on disk. */
+    public void onStarted(RunRequest request, List<Integer> gpus) {
+        Runnable write;
+        synchronized (this) {
+            Tick now = clock.get();
+            OpenJob job = runJob(request, now);
+            job.start(now.time(), gpus);
+            if (!job.watches(request.process())) {
+                attach(
+                        job,
+                        launchers.watch(
+                                Launcher.of(request.process(), Launcher.Evidence.CORELINK_RUN, Launcher.Kind.PLAIN),
+                                now.seconds()));
+            }
+            book.publish(job);
+            write = book.flush(now, ServerState.RUNNING);
+        }
+        write.run();
+    }
+
+    private OpenJob runJob(RunRequest request, Tick now) {
+        JobLabels labels = JobLabels.of(Starter.RUN, request.user(), request.name(), "", request.gpus());
+        return book.open().stream()
+                .filter(job -> request.process().equals(job.runProcess()))
+                .findFirst()
+                .orElseGet(
+                        () -> book.create(labels, now.at(request.since()), request.command(), request.process(), now));
+    }
+
+    /** CoreLink is about to send a signal. The process's job then counts as stopped, whatever its exit code. */
+    public synchronized void onKill(RunningProcess process) {
+        Instant now = clock.get().time();
+        book.open().stream().filter(job -> job.onKill(process, now)).forEach(book::save);
+    }
+
+    /** Takes over a record that an earlier release has kept about this node. */
+    public synchronized void adopt(JobRecord former, Instant lastAlive) {
+        OpenJob job = book.adopt(former, lastAlive);
+        if (job != null) {
+            // An ID can have been reused, but only by a later process.
+            Stream.concat(
+                            former.processes().launchers().stream(),
+                            former.gpus().stream().flatMap(gpu -> gpu.pids().stream()))
+                    .limit(1)
+                    .flatMap(pid -> RunningProcess.find(pid).stream())
+                    .filter(process -> last.at(process.sinceBoot()).isBefore(lastAlive))
+                    .forEach(process -> attach(
+                            job,
+                            launchers.watch(
+                                    Launcher.of(process, Launcher.Evidence.PROCESS_TREE, Launcher.Kind.PLAIN),
+                                    last.seconds())));
+        }
+    }
+
+    /** Applies the node's latest sample, and checks which processes have exited. Called about once a second. */
+    public void update(NodeState node) {
+        Runnable write;
+        synchronized (this) {
+            Tick now = clock.get();
+            advance(node, now);
+            write = book.isFlushDue(now) ? book.flush(now, ServerState.RUNNING) : () -> {};
+        }
+        write.run();
+    }
+
+    private void advance(NodeState node, Tick now) {
+        Duration step = Duration.between(last.at(Duration.ZERO), now.at(Duration.ZERO));
+        if (step.abs().compareTo(CLOCK_STEP) > 0) {
+            book.open().forEach(job -> job.shift(step));
+        }
+        long seconds = now.seconds() - last.seconds();
+        last = now;
+        book.endInterrupted(node.host().system().machine().previousBoot(), now);
+        Map<String, RunningProcess> holders = leases.get();
+        List<Reservation> slurm = node.host().reservations().reservations().stream()
+                .filter(each -> each.isOfSlurm() && !each.jobId().isEmpty())
+                .toList();
+        book.open().forEach(job -> followLease(job, holders.get(job.run()), now));
+        launchers.update(node.gpus(), now.seconds());
+        slurm.forEach(allocation -> onAllocation(allocation, now));
+        launchers.all().stream()
+                .filter(launcher -> !attached.contains(launcher))
+                .forEach(launcher -> onLauncher(launcher, slurm, holders, now));
+        Set<Integer> readable = node.gpus().stream()
+                .filter(gpu -> gpu.reading().processes() != null)
+                .map(Gpu::index)
+                .collect(Collectors.toSet());
+        for (OpenJob job : book.open()) {
+            if (job.isQueued() && connected.contains(job.runProcess())) {
+                continue;
+            }
+            boolean isHeld = isHeld(job, holders, slurm);
+            job.update(readable, isHeld, now);
+            Optional<JobResult> result = isHeld || job.isRunning() ? Optional.empty() : result(job, now);
+            if (result.isPresent()) {
+                queries.remove(job);
+                book.end(job, result.get());
+            } else {
+                describe(job, now);
+                book.publish(job);
+            }
+        }
+        measure(node, seconds > MAX_SAMPLE_SECONDS ? 0 : seconds);
+        if (!slurm.isEmpty()) {
+            allocations.retainAll(slurm.stream().map(Reservation::jobId).toList());
+        }
+    }
+
+    /** After its command has exited, a job goes on in whatever keeps its GPUs. */
+    private void followLease(OpenJob job, @Nullable RunningProcess holder, Tick now) {
+        if (holder != null
+                && !job.isQueued()
+                && !job.watches(holder)
+                && host.isRunning(holder)
+                && launchers.all().stream()
+                        .noneMatch(each -> each.launcher().process().equals(holder))) {
+            attach(
+                    job,
+                    launchers.watch(
+                            Launcher.of(holder, Launcher.Evidence.CORELINK_RUN, Launcher.Kind.PLAIN), now.seconds()));
+        }
+    }
+
+    private boolean isHeld(OpenJob job, Map<String, RunningProcess> holders, List<Reservation> slurm) {
+        RunningProcess process = job.runProcess();
+        if (process != null) {
+            return job.isQueued() ? host.isRunning(process) : holders.containsKey(job.run());
+        }
+        return job.labels().starter() == Starter.SLURM
+                && slurm.stream()
+                        .anyMatch(each -> each.jobId().equals(job.labels().slurmJob()));
+    }
+
+    private void onAllocation(Reservation allocation, Tick now) {
+        // The job's processes can be seen before Slurm is asked.
+        book.open().stream()
+                .filter(job ->
+                        job.labels().slurmJob().isEmpty() && job.labels().user().equals(allocation.user()))
+                .filter(job -> job.labels().starter() == Starter.SLURM
+                        && allocation.gpus().stream().anyMatch(gpu -> job.hasGpus(List.of(gpu))))
+                .forEach(job -> job.relabel(job.labels().withSlurmJob(allocation.jobId())));
+        if (allocations.add(allocation.jobId()) && slurmJob(allocation.jobId()).isEmpty()) {
+            book.create(
+                            JobLabels.of(Starter.SLURM, allocation.user(), "", allocation.jobId(), 0),
+                            now.time(),
+                            null,
+                            null,
+                            now)
+                    .start(now.time(), allocation.gpus());
+        }
+    }
+
+    private Optional<OpenJob> slurmJob(String id) {
+        return book.open().stream()
+                .filter(job -> !id.isEmpty()
+                        && job.labels().starter() == Starter.SLURM
+                        && job.labels().slurmJob().equals(id))
+                .findFirst();
+    }
+
+    /** Gives a launcher a record, once its user and name are known. */
+    private void onLauncher(LocalJob launcher, List<Reservation> slurm, Map<String, RunningProcess> holders, Tick now) {
+        LocalJob.Worker worker = launcher.firstWorker();
+        String user = worker == null ? null : worker.owner().user();
+        String program = worker == null ? null : worker.owner().program();
+        if (worker == null || user == null || program == null) {
+            return;
+        }
+        String slurmJob = slurm.stream()
+                .filter(each -> each.user().equals(user) && each.hasAny(worker.gpus()))
+                .map(Reservation::jobId)
+                .findFirst()
+                .orElse("");
+        boolean isOfSlurm = Set.of(Launcher.Evidence.SLURM_BATCH, Launcher.Evidence.SLURM_TASK)
+                .contains(worker.launcher().evidence());
+        Optional<OpenJob> known = isOfSlurm
+                ? slurmJob(slurmJob)
+                : book.open().stream()
+                        .filter(job -> holders.containsKey(job.run()) && isStartedBy(job, worker))
+                        .findFirst();
+        OpenJob job = known.orElseGet(() -> {
+            Instant start = now.at(worker.process().sinceBoot());
+            JobCommand command = new JobCommand(
+                    Objects.requireNonNullElse(worker.owner().command(), ""), host.directory(worker.process()));
+            OpenJob created = book.create(
+                    JobLabels.of(isOfSlurm ? Starter.SLURM : Starter.OTHER, Pods.account(user), program, slurmJob, 0),
+                    start,
+                    command,
+                    null,
+                    now);
+            created.start(start, worker.gpus());
+            host.container(worker.launcher().process()).ifPresent(created::runsIn);
+            return created;
+        });
+        attach(job, launcher);
+        book.save(job);
+    }
+
+    /** Whether a job of {@code corelink run} has left this worker in the background, or has started its container. */
+    private boolean isStartedBy(OpenJob job, LocalJob.Worker worker) {
+        RunningProcess command = job.runProcess();
+        if (command == null
+                || job.labels().name().equals(RunRequest.SHELL)
+                || worker.launcher().process().start() < command.start()) {
+            return false;
+        }
+        if (worker.launcher().run().equals(job.run())) {
+            return !job.watches(command);
+        }
+        String user = Objects.requireNonNull(worker.owner().user());
+        return worker.owner().container() != null
+                && job.hasGpus(worker.gpus())
+                && (user.equals(job.labels().user()) || UserName.isContainer(user));
+    }
+
+    private void describe(OpenJob job, Tick now) {
+        if (isAllocation(job)) {
+            query(job).slurmStatus(job.labels().slurmJob(), now).ifPresent(job::describe);
+        }
+    }
+
+    private static boolean isAllocation(OpenJob job) {
+        return job.labels().starter() == Starter.SLURM
+                && !job.labels().slurmJob().isEmpty();
+    }
+
+    private ResultQuery query(OpenJob job) {
+        return queries.computeIfAbsent(job, _ -> new ResultQuery(host));
+    }
+
+    /** The best result of a job whose processes are gone; empty while a better source is being asked. */
+    private Optional<JobResult> result(OpenJob job, Tick now) {
+        JobResult local = job.localResult(now);
+        if (isAllocation(job)) {
+            describe(job, now);
+            if (job.labels().name().isEmpty()) {
+                job.relabel(job.labels()
+                        .withName(LegacyText.slurmPurpose(job.labels().slurmJob())));
+            }
+            return query(job).ofSlurm(job.labels().slurmJob(), local, now);
+        }
+        Optional<ProcessContainer> container = job.container().filter(_ -> !local.isKnown());
+        return container.isPresent() ? query(job).ofEngine(container.get(), local, now) : Optional.of(local);
+    }
+
+    private void measure(NodeState node, long seconds) {
+        Map<OpenJob, JobRecord> running = book.open().stream()
+                .filter(OpenJob::isRunning)
+                .collect(Collectors.toMap(job -> job, OpenJob::toRecord));
+        Map<Integer, Long> jobsOnGpu = running.values().stream()
+                .flatMap(job -> job.gpus().stream())
+                .filter(gpu -> !gpu.pids().isEmpty())
+                .collect(Collectors.groupingBy(JobRecord.GpuUse::index, Collectors.counting()));
+        running.forEach((job, record) -> job.measure(JobSampler.measure(
+                node, record, gpu -> jobsOnGpu.getOrDefault(gpu, 0L).intValue(), seconds)));
+    }
+
+    /** Keeps the exits of the last second, too. */
+    @Override
+    public void close() {
+        Runnable write;
+        synchronized (this) {
+            Tick now = clock.get();
+            launchers.update(List.of(), now.seconds());
+            book.open().forEach(job -> job.update(Set.of(), job.isQueued(), now));
+            boolean isShutdown = book.mayBeInterrupted(now) && host.mayBeShuttingDown();
+            write = book.flush(now, isShutdown ? ServerState.HOST_STOPPED : ServerState.STOPPED);
+            launchers.close();
+            host.close();
+        }
+        write.run();
+    }
+}

@@ -1,0 +1,322 @@
+package org.corelink.job.local;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.corelink.exec.Pods;
+import org.corelink.exec.ProcessContainer;
+import org.corelink.gpu.GpuProcess;
+import org.corelink.gpu.Launcher;
+import org.corelink.job.Exit;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobLabels.Starter;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobRecord.GpuUse;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.JobRecord.Processes;
+import org.corelink.job.JobRecord.WorkerExit;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
+import org.corelink.job.JobSummary;
+import org.corelink.job.LauncherReport;
+import org.corelink.job.LauncherReport.WorkerFailure;
+import org.corelink.job.LauncherSection;
+import org.corelink.job.WorkerActivity;
+import org.corelink.job.local.LocalJob.Worker;
+import org.corelink.linux.RunningProcess;
+import org.corelink.node.slurm.SlurmStatus;
+import org.jspecify.annotations.Nullable;
+
+/** A job of this node that is queued or running. It collects what its launchers do into the next version of its record. One thread. */
+final class OpenJob {
+    /** A job can take this long to exit after it was killed. Later, it has survived that. */
+    private static final Duration KILL_TIMEOUT = Duration.ofMinutes(10);
+
+    // A record must fit into one packet.
+    private static final int MAX_LAUNCHERS = 16;
+    private static final int MAX_WORKERS_PER_GPU = 8;
+
+    private final long number;
+    private final @Nullable JobCommand command;
+
+    /** The process of {@code corelink run}, which becomes its command. */
+    private final @Nullable RunningProcess runProcess;
+
+    private final List<LocalJob> launchers = new ArrayList<>();
+    private final SortedMap<Integer, GpuUse> gpus = new TreeMap<>();
+    private final List<WorkerExit> exits = new ArrayList<>();
+
+    /** The failures that {@link #exits} has or had. */
+    private final Set<WorkerFailure> knownFailures = new HashSet<>();
+
+    private JobLabels labels;
+    private Instant submitted;
+    private @Nullable Instant start;
+    private Instant lastAlive;
+    private int restarts;
+    private JobSummary summary;
+    private @Nullable LocalJob named;
+    private @Nullable ProcessContainer container;
+    private @Nullable Exit exit;
+    private @Nullable Instant killed;
+
+    OpenJob(JobRecord job, Checkpoint checkpoint) {
+        number = job.number();
+        labels = job.labels();
+        submitted = job.submitted();
+        start = job.start();
+        job.gpus().forEach(gpu -> gpus.put(gpu.index(), gpu));
+        exits.addAll(job.processes().exits());
+        restarts = job.processes().restarts();
+        summary = job.summary();
+        command = job.command();
+        runProcess = checkpoint.command();
+        lastAlive = checkpoint.time();
+        container = checkpoint.container();
+        exit = checkpoint.exit();
+        killed = checkpoint.killed();
+    }
+
+    JobLabels labels() {
+        return labels;
+    }
+
+    void relabel(JobLabels other) {
+        labels = other;
+    }
+
+    @Nullable
+    RunningProcess runProcess() {
+        return runProcess;
+    }
+
+    /** The value of {@code CORELINK_RUN} in its processes; empty unless {@code corelink run} started it. */
+    String run() {
+        return runProcess == null ? "" : runProcess.pid() + "." + runProcess.start();
+    }
+
+    boolean isQueued() {
+        return start == null;
+    }
+
+    boolean isRunning() {
+        return !launchers.isEmpty();
+    }
+
+    boolean hasGpus(Collection<Integer> indexes) {
+        return gpus.keySet().containsAll(indexes);
+    }
+
+    boolean watches(RunningProcess process) {
+        return launchers.stream().anyMatch(each -> each.launcher().process().equals(process));
+    }
+
+    Optional<ProcessContainer> container() {
+        return Optional.ofNullable(container);
+    }
+
+    void runsIn(ProcessContainer other) {
+        container = other;
+    }
+
+    void start(Instant time, List<Integer> indexes) {
+        start = time;
+        gpus.values().removeIf(gpu -> !gpu.wasUsed());
+        indexes.forEach(index -> gpus.putIfAbsent(index, GpuUse.unused(index)));
+    }
+
+    /** Takes the name and times from the job's scheduler. */
+    void describe(SlurmStatus status) {
+        labels = JobName.isGeneric(status.name()) ? labels : labels.withName(status.name());
+        // A requeued job already has the times of its next run.
+        if (status.start() != null
+                && !status.start().isAfter(lastAlive)
+                && !status.submitted().isAfter(status.start())) {
+            submitted = status.submitted();
+            start = status.start();
+        }
+    }
+
+    void attach(LocalJob launcher) {
+        launchers.add(launcher);
+    }
+
+    /** Somebody has set the clock by this much. */
+    void shift(Duration change) {
+        submitted = submitted.plus(change);
+        start = start == null ? null : start.plus(change);
+        lastAlive = lastAlive.plus(change);
+    }
+
+    /** Notes a signal from CoreLink, if the process is one of this job's. */
+    boolean onKill(RunningProcess process, Instant time) {
+        boolean isOwn = watches(process)
+                || workers().anyMatch(worker -> worker.process().equals(process));
+        killed = isOwn ? time : killed;
+        return isOwn;
+    }
+
+    private Stream<Worker> workers() {
+        return launchers.stream().flatMap(launcher -> launcher.workersOnGpus().stream());
+    }
+
+    /**
+     * Applies what its launchers have done since the last call.
+     *
+     * @param readable the GPUs whose processes are known
+     * @param isHeld whether it is queued, or still has its GPUs from {@code corelink run} or Slurm
+     */
+    void update(Set<Integer> readable, boolean isHeld, Tick now) {
+        for (LocalJob launcher : List.copyOf(launchers)) {
+            follow(launcher, now);
+            Exit result = launcher.result();
+            if (result != null) {
+                launchers.remove(launcher);
+                onExit(launcher, result);
+                lastAlive = now.atSecond(result.uptimeSeconds());
+            }
+        }
+        lastAlive = isRunning() || (isHeld && exit == null) ? now.time() : lastAlive;
+        workers()
+                .flatMap(worker -> worker.gpus().stream())
+                .forEach(index -> gpus.putIfAbsent(index, GpuUse.unused(index)));
+        gpus.replaceAll((index, before) -> isRunning() && !readable.contains(index) ? before : use(before));
+    }
+
+    private void follow(LocalJob launcher, Tick now) {
+        Worker first = launcher.firstWorker();
+        if (first == null) {
+            return;
+        }
+        // A worker that was seen once may be gone already.
+        first.gpus()
+                .forEach(index -> gpus.compute(
+                        index,
+                        (_, use) -> use != null && use.wasUsed()
+                                ? use
+                                : new GpuUse(index, List.of(), WorkerActivity.UNKNOWN, now.time())));
+        LauncherReport report = launcher.report();
+        restarts = Math.max(restarts, report.restarts());
+        report.failures().stream()
+                .filter(knownFailures::add)
+                .forEach(failure -> exits.add(
+                        new WorkerExit(failure.gpu(), failure.reason(), now.atSecond(failure.uptimeSeconds()))));
+        exits.subList(0, Math.max(0, exits.size() - LauncherSection.MAX_FAILURES))
+                .clear();
+        named = named == null ? launcher : named;
+        if (launcher.equals(named)) {
+            identify(first.owner());
+        }
+    }
+
+    /** The owner of a container can become known later, and a notebook can be renamed. Ray names its workers after they start. */
+    private void identify(GpuProcess.Owner owner) {
+        String program = Objects.requireNonNullElse(owner.program(), labels.program());
+        boolean isUnnamed = labels.name().isEmpty()
+                || (labels.starter() == Starter.OTHER
+                        && (program.endsWith(".ipynb") || labels.name().equals("ray::IDLE")));
+        labels = (isUnnamed ? labels.withName(program) : labels).withWorker(program, owner.run());
+        if (labels.starter() == Starter.OTHER && owner.user() != null) {
+            labels = labels.withUser(Pods.account(owner.user()), owner.isGuess());
+        }
+    }
+
+    private GpuUse use(GpuUse before) {
+        List<Long> pids = new ArrayList<>();
+        List<WorkerActivity> activities = new ArrayList<>();
+        launchers.forEach(launcher -> launcher.workersOnGpus().stream()
+                .filter(worker -> worker.gpus().contains(before.index()))
+                .forEach(worker -> {
+                    pids.add(worker.process().pid());
+                    activities.add(launcher.activity(worker));
+                }));
+        return pids.isEmpty()
+                ? before.leftAt(lastAlive)
+                : new GpuUse(
+                        before.index(),
+                        pids.stream().limit(MAX_WORKERS_PER_GPU).toList(),
+                        Collections.min(activities),
+                        null);
+    }
+
+    /**
+     * The command of {@code run} or the batch script decides. If it succeeded and left the work to other processes, they decide. A process that
+     * never used a GPU is only taken for that work if no other did, and if it didn't just clean up.
+     */
+    private void onExit(LocalJob launcher, Exit result) {
+        boolean isMain = launcher.launcher().process().equals(runProcess)
+                || launcher.launcher().evidence() == Launcher.Evidence.SLURM_BATCH;
+        boolean didWork = launcher.firstWorker() != null
+                || (gpus.values().stream().noneMatch(GpuUse::wasUsed)
+                        && (result.isFailure() || launcher.watchedSeconds() > LauncherResult.EXIT_SECONDS));
+        if (exit == null
+                || (isMain
+                        ? !exit.isKernelReport() || result.isCode(0)
+                        : didWork && exit.state() == JobState.FINISHED)) {
+            exit = result;
+        }
+    }
+
+    /** A launcher exited while the server wasn't running. */
+    void onUnseenExit() {
+        exit = exit != null && exit.state() != JobState.FINISHED ? exit : Exit.unknown(0);
+    }
+
+    void measure(JobSummary next) {
+        summary = summary.then(next);
+    }
+
+    /** The result according to its processes, once all have exited. */
+    JobResult localResult(Tick now) {
+        Instant end = start != null && lastAlive.isBefore(start) ? start : lastAlive;
+        JobResult result = JobResult.of(exit == null ? Exit.unknown(0) : exit, end, now.time());
+        if (start == null) {
+            return result.because(JobResult.Cause.CANCELLED, JobState.STOPPED);
+        }
+        return killed != null && end.isBefore(killed.plus(KILL_TIMEOUT))
+                ? result.because(JobResult.Cause.KILLED, JobState.STOPPED)
+                : result;
+    }
+
+    JobRecord toRecord() {
+        List<Long> above = launchers.stream()
+                .flatMap(launcher -> launcher.report().pids())
+                .filter(pid ->
+                        gpus.values().stream().noneMatch(gpu -> gpu.pids().contains(pid)))
+                .distinct()
+                .limit(MAX_LAUNCHERS)
+                .toList();
+        boolean isSuspended = isRunning() && launchers.stream().allMatch(LocalJob::isSuspended);
+        return new JobRecord(
+                number,
+                labels,
+                submitted,
+                start,
+                List.copyOf(gpus.values()),
+                new Processes(above, restarts, exits, isSuspended),
+                null,
+                summary,
+                command);
+    }
+
+    Checkpoint checkpoint(String boot) {
+        return new Checkpoint(
+                boot,
+                lastAlive,
+                runProcess,
+                launchers.stream().map(LocalJob::launcher).toList(),
+                container,
+                exit,
+                killed);
+    }
+}

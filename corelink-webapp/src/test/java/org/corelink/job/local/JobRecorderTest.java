@@ -1,0 +1,413 @@
+package org.corelink.job.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.job.local.TestNode.START;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.corelink.gpu.Launcher;
+import org.corelink.gpu.ThrottleReason;
+import org.corelink.job.Exit;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobSummary;
+import org.corelink.node.machine.PreviousBoot;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.node.slurm.SlurmStatus;
+import org.corelink.node.usage.ExitReason;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The records that a node writes about its own jobs. */
+class JobRecorderTest {
+    private static final int ERROR = 256;
+
+    private final TestNode node;
+    private int second;
+
+    JobRecorderTest(@TempDir Path data) throws IOException {
+        node = new TestNode("ws1", data, (_, _) -> {});
+        node.kind = Launcher.Kind.PLAIN;
+    }
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            node.at(++second);
+        }
+    }
+
+    private JobRecord job() {
+        assertThat(node.records()).hasSize(1);
+        return node.records().getFirst();
+    }
+
+    private JobResult result() {
+        return Objects.requireNonNull(job().result(), "the job isn't over");
+    }
+
+    private String outcome() {
+        return result().state().key() + ": " + result().describe();
+    }
+
+    private void run(long pid) {
+        node.grant(node.queue(pid, "train.py"), 0);
+    }
+
+    @Test
+    void jobThatFailsBeforeItUsesAGpuHasItsResult() {
+        run(100);
+        node.exit(100, ERROR);
+        pass(1);
+
+        assertThat(outcome()).isEqualTo("failed: exit code 1");
+        assertThat(job().summary()).isEqualTo(JobSummary.UNKNOWN);
+    }
+
+    @Test
+    void waitingIsNotRuntimeAndTheNameNeverChanges() {
+        RunRequest request = node.queue(100, "pipeline.sh");
+        pass(660);
+        assertThat(job().isQueued()).isTrue();
+        node.grant(request, 2);
+        for (String step : List.of("fit.py", "plot.py")) {
+            node.program = step;
+            node.start(2, 100 + second);
+            pass(15);
+            node.exit(100 + second - 15, 0);
+        }
+        node.exit(100, 0);
+        pass(1);
+
+        assertThat(job().number()).isOne();
+        assertThat(job().labels().name()).isEqualTo("pipeline.sh");
+        assertThat(job().submitted()).isEqualTo(START);
+        assertThat(job().start()).isEqualTo(START.plusSeconds(660));
+        assertThat(result().time()).isEqualTo(START.plusSeconds(691));
+    }
+
+    @Test
+    void summaryHasTheTimeLostToHeatButNotToThePowerLimit() {
+        run(100);
+        node.start(0, 100);
+        node.throttled = Set.of(ThrottleReason.POWER_CAP);
+        pass(45);
+        node.throttled = Set.of(ThrottleReason.SOFTWARE_THERMAL);
+        node.load(0, 58, 360);
+        pass(15);
+        node.exit(100, 0);
+        pass(1);
+        node.startServer();
+
+        assertThat(job().summary()).isEqualTo(new JobSummary(60, 88.0, 1_024L, null, 9.0, 15L));
+    }
+
+    @Test
+    void workerThatIsListedAfterItsJobEndedIsNoSecondJob() {
+        run(100);
+        node.exit(100, 0);
+        pass(1);
+        node.start(0, 100);
+        pass(5);
+
+        assertThat(outcome()).isEqualTo("finished: exit code 0");
+    }
+
+    @Test
+    void queuedJobKeepsItsRecordAcrossARestartUntilItIsCancelled() {
+        node.queue(100, "train.py");
+        pass(10);
+        node.startServer();
+        pass(5);
+        RunRequest request = node.queue(100, "train.py");
+        pass(5);
+        assertThat(job().isQueued()).isTrue();
+
+        node.recorder.onDisconnected(request.process());
+        node.exit(100, 2);
+        pass(1);
+
+        assertThat(outcome()).isEqualTo("stopped: cancelled");
+        assertThat(job().start()).isNull();
+        assertThat(result().time()).isEqualTo(START.plusSeconds(20));
+    }
+
+    /** The command exits with 0 after this many seconds, and leaves the work to a process in the background. */
+    @ParameterizedTest
+    @CsvSource({"0, true", "0, false", "20, true"})
+    void workInTheBackgroundDecides(int seconds, boolean usesGpu) {
+        run(100);
+        if (seconds > 0) {
+            node.start(0, 101);
+            pass(seconds);
+        }
+        node.exit(100, 0);
+        node.leases.put(node.run, node.process(101));
+        pass(2);
+        if (usesGpu && seconds == 0) {
+            node.launcher = 101;
+            node.start(0, 101);
+        }
+        pass(30);
+        assertThat(job().isOver()).isFalse();
+        node.exit(101, 11);
+        pass(2);
+
+        assertThat(outcome()).isEqualTo("failed: SIGSEGV");
+    }
+
+    @Test
+    void helperThatCleansUpDoesNotChangeTheResult() {
+        run(100);
+        node.exit(100, 0);
+        node.leases.put(node.run, node.process(101));
+        pass(2);
+        node.exit(101, 15);
+        pass(1);
+
+        assertThat(outcome()).isEqualTo("finished: exit code 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, ERROR, 6, -1})
+    void jobThatWasKilledThroughCoreLinkIsStopped(int status) {
+        node.start(0, 101);
+        pass(1);
+        node.recorder.onKill(node.process(101));
+        node.exit(101, status);
+        node.exit(100, status);
+        pass(1);
+
+        assertThat(outcome()).isEqualTo("stopped: killed through CoreLink");
+    }
+
+    @Test
+    void runningJobIsFollowedAfterTheServerWasKilled() {
+        run(100);
+        node.startServer();
+        pass(5);
+        node.exit(100, ERROR);
+        pass(1);
+
+        assertThat(outcome()).isEqualTo("failed: exit code 1");
+    }
+
+    @Test
+    void jobThatEndedWhileTheServerWasDownHasNoResult() {
+        run(100);
+        pass(5);
+        node.stopServer();
+        node.exit(100, 0);
+        node.startServer();
+        pass(1);
+
+        assertThat(outcome()).isEqualTo("finished: unknown");
+        assertThat(result().isKnown()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "POWER, failed: the node lost power or was reset",
+        "CRASH, failed: the node crashed",
+        "UNKNOWN, failed: the node crashed or lost power",
+        "SHUTDOWN, stopped: the node was shut down or rebooted"
+    })
+    void jobEndsWithItsNode(PreviousBoot.End end, String expected) {
+        run(100);
+        pass(600);
+        second = 30_000;
+        node.boot(second, end);
+        // The server can stop again before it knows the cause.
+        node.stopServer();
+        node.startServer();
+        pass(1);
+
+        assertThat(outcome()).isEqualTo(expected);
+        assertThat(result().time()).isBetween(START.plusSeconds(540), START.plusSeconds(600));
+        assertThat(result().noticed()).isEqualTo(node.now());
+    }
+
+    /** A shutdown stops the job before, while or after it stops the server. */
+    @ParameterizedTest
+    @ValueSource(ints = {-1, 0, 3})
+    void shutdownStopsAJob(int secondsBeforeTheServer) {
+        run(100);
+        pass(5);
+        if (secondsBeforeTheServer >= 0) {
+            node.exit(100, 15);
+            pass(secondsBeforeTheServer);
+        }
+        node.isShuttingDown = true;
+        node.stopServer();
+        node.boot(second + 120, PreviousBoot.End.SHUTDOWN);
+
+        assertThat(outcome()).isEqualTo("stopped: the node was shut down or rebooted");
+    }
+
+    @Test
+    void rebootLongAfterTheServerStoppedSaysNothingAboutAJob() {
+        run(100);
+        node.stopServer();
+        node.boot(86_400, PreviousBoot.End.POWER);
+
+        assertThat(outcome()).isEqualTo("finished: unknown");
+    }
+
+    @Test
+    void settingTheClockChangesNoRuntime() {
+        run(100);
+        pass(10);
+        node.clockError = Duration.ofHours(-3);
+        pass(10);
+        node.exit(100, 0);
+        pass(1);
+
+        assertThat(Duration.between(job().begin(), result().time())).hasSeconds(21);
+    }
+
+    @Test
+    void suspendedJobSaysSo() {
+        node.start(0, 101);
+        node.suspended.add(101L);
+        pass(1);
+        assertThat(job().processes().isSuspended()).isTrue();
+
+        node.suspended.clear();
+        pass(1);
+        assertThat(job().processes().isSuspended()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "COMPLETED, 0, finished: exit code 0",
+        "FAILED, 3, failed: exit code 3",
+        "TIMEOUT, 0, stopped: reached its time limit",
+        "CANCELLED, 0, stopped: cancelled",
+        "OUT_OF_MEMORY, 0, failed: out of memory",
+        "PENDING, 0, stopped: preempted or requeued",
+        "A_LATER_STATE, 0, finished: unknown"
+    })
+    void slurmJobThatNeverUsedAGpuHasSlurmsResult(String state, int code, String expected) {
+        node.allocations.add(Reservation.ofSlurm(List.of(1), "anna", null, "12_3"));
+        node.slurm.put("12_3", new SlurmStatus("COMPLETING", "lr-sweep", START.minusSeconds(300), START, null, null));
+        pass(3);
+        node.allocations.clear();
+        pass(20);
+        assertThat(job().isOver()).isFalse();
+        node.slurm.put(
+                "12_3",
+                new SlurmStatus(
+                        state,
+                        "lr-sweep",
+                        START.minusSeconds(300),
+                        START,
+                        START.plusSeconds(2),
+                        new ExitReason.Code(code)));
+        pass(7);
+
+        assertThat(outcome()).isEqualTo(expected);
+        assertThat(job().labels().name()).isEqualTo("lr-sweep");
+        assertThat(Duration.between(job().submitted(), job().begin())).hasMinutes(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void slurmJobIsOneRecordWhicheverIsSeenFirst(boolean isWorkerFirst) {
+        node.evidence = Launcher.Evidence.SLURM_BATCH;
+        node.slurm.put("12", new SlurmStatus("RUNNING", "wrap", START, START, null, null));
+        List<Runnable> steps = List.of(
+                () -> node.start(1, 101),
+                () -> node.allocations.add(Reservation.ofSlurm(List.of(1), "anna", null, "12")));
+        for (Runnable step : isWorkerFirst ? steps : steps.reversed()) {
+            step.run();
+            pass(2);
+        }
+
+        assertThat(job().labels())
+                .extracting(JobLabels::name, JobLabels::slurmJob)
+                .containsExactly("train.py", "12");
+    }
+
+    @Test
+    void containerEngineKnowsWhatTheKernelDoesNot() {
+        node.containerExit = Exit.of(OptionalInt.of(137 << 8), "", true, 0);
+        node.start(0, 100);
+        pass(1);
+        node.exit(100, -1);
+        pass(4);
+
+        assertThat(outcome()).isEqualTo("failed: out of memory");
+        assertThat(result().source()).isEqualTo(JobResult.Source.CONTAINER_ENGINE);
+    }
+
+    @Test
+    void recordsExpireAfterThirtyDaysButTheirNumbersAreNotReused() throws IOException {
+        run(100);
+        node.exit(100, 0);
+        pass(1);
+        node.at((int) Duration.ofDays(29).toSeconds());
+        assertThat(node.records()).hasSize(1);
+
+        node.at((int) Duration.ofDays(32).toSeconds());
+        node.startServer();
+        assertThat(node.records()).isEmpty();
+        try (Stream<Path> files = Files.list(node.data.resolve("job-records"))) {
+            assertThat(files).extracting(file -> file.getFileName().toString()).containsExactly("current");
+        }
+        run(101);
+        assertThat(job().number()).isEqualTo(2);
+    }
+
+    @Test
+    void recordsSurviveARestartWhileNothingCanBeAppended() throws IOException {
+        Path blocked = Files.createDirectory(node.data.resolve("job-records/2026-12-21.jsonl"));
+        run(100);
+        node.exit(100, ERROR);
+        pass(10);
+        List<JobRecord> before = node.records();
+
+        node.startServer();
+        assertThat(node.records()).isEqualTo(before);
+
+        Files.delete(blocked);
+        pass(10);
+        Files.delete(node.data.resolve("job-records/current"));
+        node.startServer();
+        assertThat(node.records()).isEqualTo(before);
+        assertThat(outcome()).isEqualTo("failed: exit code 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{\"number\":2,\"sta",
+                "\0\0\0\0",
+                "{}\n",
+                "{\"number\":-1,\"name\":\"x\",\"user\":\"y\",\"submitted\":1}\n"
+            })
+    void damagedLineCostsNoOtherRecord(String damage) throws IOException {
+        run(100);
+        node.exit(100, 0);
+        pass(1);
+        Files.writeString(node.data.resolve("job-records/2026-12-21.jsonl"), damage, StandardOpenOption.APPEND);
+        node.startServer();
+        run(101);
+        node.exit(101, ERROR);
+        pass(1);
+        List<JobRecord> before = node.records();
+        node.startServer();
+
+        assertThat(node.records()).hasSize(2).isEqualTo(before);
+    }
+}
