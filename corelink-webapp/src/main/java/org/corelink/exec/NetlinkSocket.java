@@ -1,5 +1,6 @@
 package org.corelink.exec;
 
+import java.util.concurrent.CompletableFuture;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -35,7 +36,20 @@ record NetlinkSocket(int descriptor) implements AutoCloseable {
         return new NetlinkSocket(LibC.call("socket", AF_NETLINK, SOCK_DGRAM, protocol));
     }
 
-    static ByteBuffer allocate(int bytes) {
+    /** The same in the network namespace of process 1, if this process may enter it. Only the socket stays there. */
+static NetlinkSocket openOnHost(int protocol) {
+    // A thread of its own, because it can't be used for anything else afterward.
+    return CompletableFuture.supplyAsync(() -> {
+        try (Arena arena = Arena.ofConfined()) {
+            int namespace = LibC.call("open", arena.allocateFrom("/proc/1/ns/net").address(), 0);
+            boolean hasEntered = LibC.call("setns", namespace, 0) == 0;
+            LibC.call("close", namespace);
+            return hasEntered ? open(protocol) : new NetlinkSocket(-1);
+        }
+    }, task -> Thread.ofPlatform().daemon().name("netlink-open").start(task)).join();
+}
+
+static ByteBuffer allocate(int bytes) {
         return ByteBuffer.allocate(bytes).order(ByteOrder.nativeOrder());
     }
 

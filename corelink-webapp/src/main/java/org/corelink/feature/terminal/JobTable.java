@@ -194,14 +194,12 @@ public final class JobTable {
                 .filter(group -> list.count(group) > 0)
                 .map(group -> Quantity.count(list.count(group)) + " " + group.key()
                         + (group == State.FINISHED
-                                ? " in the last " + list.period().text() + failed()
+                                ? " in the last " + list.period().text()
                                 : ""))
                 .collect(Collectors.joining(" · "));
     }
 
-    private String failed() {
-        return list.count(State.FAILED) == 0 ? "" : " (" + Quantity.count(list.count(State.FAILED)) + " failed)";
-    }
+
 
     private List<String> notes() {
         Map<UnlistedNode.Reason, List<String>> hosts = list.unlisted().stream()

@@ -38,7 +38,7 @@ class JobTableTest {
                     failed      anna    eval.py        ws1:0-3,6    5  4h2m    -     -   -   -
                       Ended 12:50. Result: exit code 1.
 
-                    1 running · 1 stalled · 3 queued · 1 reserved · 1 finished in the last hour (1 failed)\
+                    1 running · 1 stalled · 3 queued · 1 reserved · 1 finished in the last hour\
                     """);
     }
 
