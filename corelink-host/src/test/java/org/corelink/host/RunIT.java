@@ -263,6 +263,41 @@ class RunIT {
                 .endsWith(arguments + "\n0");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "import missing_module, failed, exit code 1",
+        "pass, finished, exit code 0",
+        "import os; os.abort(), failed, SIGABRT",
+        "import signal; signal.raise_signal(15), stopped, SIGTERM"
+    })
+    void jobThatNeverUsesItsGpuIsListedWithItsResult(String code, String state, String result) throws Exception {
+        Path script = Files.writeString(Files.createTempFile(folder, "job", ".py"), code);
+        run("1", "--", "env", "A=1", "python3", "-u", script.toString(), "--token", "secret");
+
+        eventually(() -> assertThat(corelink("jobs", script.getFileName().toString()))
+                .containsPattern("(?m)^" + state + " .* Result: " + result + "\\.$")
+                .contains("1 finished")
+                .doesNotContain("secret"));
+    }
+
+    /** Neither a new tmux window nor a variable with the same GPU proves that a process belongs to the job. */
+    @Test
+    void unrelatedProcessKeepsNoGpu() throws Exception {
+        String socket = folder.resolve("tmux.socket").toString();
+        assertThat(Shell.run("tmux", "-S", socket, "new", "-d", "sleep 1000")).endsWith("0");
+        try {
+            Process job = takeAllGpus();
+            assertThat(Shell.run(
+                            "tmux", "-S", socket, "new-window", "CUDA_VISIBLE_DEVICES=0,1,2,3,4,5,6,7 exec sleep 1000"))
+                    .endsWith("0");
+            job.destroy();
+
+            eventually(() -> assertThat(run("8", "--no-wait", "--", "true")).endsWith("\n0"));
+        } finally {
+            Shell.run("tmux", "-S", socket, "kill-server");
+        }
+    }
+
     /** As {@code screen -dm} does, and {@code &} at the end of a script. */
     @Test
     void gpuBelongsToWhatAProgramHasLeftRunning() throws Exception {

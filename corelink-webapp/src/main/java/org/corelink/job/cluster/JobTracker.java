@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
@@ -44,9 +45,9 @@ public final class JobTracker {
     private @Nullable Instant started;
     private long sampledNanos;
     private long version = -1;
-    private volatile Lists lists = new Lists(List.of(), List.of(), Set.of(), Instant.EPOCH);
+    private volatile Lists lists = new Lists(List.of(), List.of(), _ -> true, Instant.EPOCH);
 
-    private record Lists(List<JobStatus> open, List<JobStatus> ended, Set<NodeId> online, Instant time) {}
+    private record Lists(List<JobStatus> open, List<JobStatus> ended, Predicate<NodeId> online, Instant time) {}
 
     public Replicas replicas() {
         return replicas;
@@ -91,8 +92,9 @@ public final class JobTracker {
                 .toList();
     }
 
-    private static List<JobStatus> ended(Stream<List<JobPart>> jobs, Set<NodeId> online, Instant since, Instant now) {
-        return jobs.filter(parts -> JobOutcome.isOver(parts, online::contains, now))
+    private static List<JobStatus> ended(
+            Stream<List<JobPart>> jobs, Predicate<NodeId> online, Instant since, Instant now) {
+        return jobs.filter(parts -> JobOutcome.isOver(parts, online, now))
                 .map(parts -> JobOutcome.of(parts, now))
                 .filter(status -> !result(status).noticed().isBefore(since))
                 .sorted(Comparator.comparing(
@@ -117,7 +119,11 @@ public final class JobTracker {
             return List.of();
         }
         version = latest;
-        rebuild(view.byId(), isSample, now);
+        Set<NodeId> online = view.nodes().stream()
+                .filter(NodeView::isAlive)
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
+        rebuild(view.byId(), online::contains, isSample, now);
         reported.retainAll(lists.ended.stream().map(status -> status.job().id()).collect(Collectors.toSet()));
         return lists.ended.stream()
                 .filter(status -> status.isFinal()
@@ -126,17 +132,14 @@ public final class JobTracker {
                 .toList();
     }
 
-    private void rebuild(Map<NodeId, NodeView> nodes, boolean isSample, Moment now) {
-        Set<NodeId> online = nodes.values().stream()
-                .filter(NodeView::isAlive)
-                .map(NodeView::id)
-                .collect(Collectors.toSet());
+    private void rebuild(Map<NodeId, NodeView> nodes, Predicate<NodeId> online, boolean isSample, Moment now) {
+
         Instant since = now.time().minus(RECENT);
         List<List<JobPart>> jobs = JobGrouping.group(replicas.select(since));
         Map<String, ProgressWatch> next = new HashMap<>();
         List<JobStatus> open = new ArrayList<>();
         for (List<JobPart> parts : jobs) {
-            if (!JobOutcome.isOver(parts, online::contains, now.time())) {
+            if (!JobOutcome.isOver(parts, online, now.time())) {
                 ProgressWatch watch = parts.stream()
                         .map(part -> watches.get(part.id()))
                         .filter(Objects::nonNull)
@@ -194,7 +197,7 @@ public final class JobTracker {
 
     /** Lists the restored jobs, so that a stall's alert doesn't end before the first {@link #look}. */
     synchronized void publish(Instant now) {
-        rebuild(Map.of(), false, new Moment(now, 0));
+        rebuild(Map.of(), _ -> true, false, new Moment(now, 0));
     }
 
     /** Replaces the jobs on the nodes that {@code earlier} has followed. */

@@ -34,7 +34,7 @@ public final class Replicas {
     /** This node writes these records itself. */
     public synchronized void useOwn(NodeId id, String host, NodeJobs records) {
         self = id;
-        nodes.put(id, new Replica(id, host, Instant.EPOCH, records));
+        nodes.put(id, new Replica(id, host, Instant.MAX, records));
     }
 
     synchronized int limit() {
