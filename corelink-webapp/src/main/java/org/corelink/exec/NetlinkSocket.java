@@ -1,6 +1,5 @@
 package org.corelink.exec;
 
-import java.util.concurrent.CompletableFuture;
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -13,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * A socket to the kernel (netlink(7)).
@@ -37,19 +37,28 @@ record NetlinkSocket(int descriptor) implements AutoCloseable {
     }
 
     /** The same in the network namespace of process 1, if this process may enter it. Only the socket stays there. */
-static NetlinkSocket openOnHost(int protocol) {
-    // A thread of its own, because it can't be used for anything else afterward.
-    return CompletableFuture.supplyAsync(() -> {
-        try (Arena arena = Arena.ofConfined()) {
-            int namespace = LibC.call("open", arena.allocateFrom("/proc/1/ns/net").address(), 0);
-            boolean hasEntered = LibC.call("setns", namespace, 0) == 0;
-            LibC.call("close", namespace);
-            return hasEntered ? open(protocol) : new NetlinkSocket(-1);
-        }
-    }, task -> Thread.ofPlatform().daemon().name("netlink-open").start(task)).join();
-}
+    static NetlinkSocket openOnHost(int protocol) {
+        // A thread of its own, because it can't be used for anything else afterward.
+        return CompletableFuture.supplyAsync(
+                        () -> {
+                            try (Arena arena = Arena.ofConfined()) {
+                                int namespace = LibC.call(
+                                        "open",
+                                        arena.allocateFrom("/proc/1/ns/net").address(),
+                                        0);
+                                boolean hasEntered = LibC.call("setns", namespace, 0) == 0;
+                                LibC.call("close", namespace);
+                                return hasEntered ? open(protocol) : new NetlinkSocket(-1);
+                            }
+                        },
+                        task -> Thread.ofPlatform()
+                                .daemon()
+                                .name("netlink-open")
+                                .start(task))
+                .join();
+    }
 
-static ByteBuffer allocate(int bytes) {
+    static ByteBuffer allocate(int bytes) {
         return ByteBuffer.allocate(bytes).order(ByteOrder.nativeOrder());
     }
 
@@ -62,14 +71,15 @@ static ByteBuffer allocate(int bytes) {
     }
 
     boolean send(int type, int flags, ByteBuffer body) {
-        ByteBuffer message = allocate(HEADER_BYTES + body.capacity());
+        byte[] packet = new byte[HEADER_BYTES + body.capacity()];
+        ByteBuffer message = ByteBuffer.wrap(packet).order(ByteOrder.nativeOrder());
         message.putInt(message.capacity())
                 .putShort((short) type)
                 .putShort((short) flags)
                 .putLong(0)
                 .put(body.clear());
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, message.array());
+            MemorySegment bytes = arena.allocateFrom(JAVA_BYTE, packet);
             return LibC.call("send", descriptor, bytes.address(), bytes.byteSize(), 0) > 0;
         }
     }

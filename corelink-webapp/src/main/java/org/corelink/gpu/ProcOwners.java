@@ -16,6 +16,7 @@ import org.corelink.gpu.GpuProcess.Owner;
 import org.corelink.linux.LinuxProcess;
 import org.corelink.linux.ProcessTable;
 import org.corelink.linux.RunningProcess;
+import org.corelink.linux.Uptime;
 import org.corelink.shared.Impure;
 import org.corelink.shared.NewestMap;
 import org.corelink.shared.PrintableText;
@@ -145,10 +146,22 @@ public final class ProcOwners {
                 job.map(JobIdentity::currentName).orElseGet(() -> ProgramName.of(arguments)),
                 line.isEmpty() ? null : line,
                 ProcessContainer.of(process).map(ProcessContainer::id).orElse(null),
-                running.sinceBoot().toMinutes(),
+                start(process, running).toMinutes(),
                 running,
                 user.map(ProcessUser::evidence).orElse(null),
                 job.map(JobIdentity::number).orElse(null),
                 job.map(JobIdentity::launcher).orElse(null));
+    }
+
+    /** {@code corelink run} waits in the process that becomes its command, and notes when that began. */
+    private static Duration start(LinuxProcess process, RunningProcess running) {
+        String seconds = process.environment().getOrDefault("CORELINK_RUN_START", "");
+        Duration noted = Duration.ofSeconds(seconds.matches("[0-9]{1,10}") ? Long.parseLong(seconds) : 0);
+        return noted.compareTo(running.sinceBoot()) > 0
+                        && Uptime.read(process.proc())
+                                .filter(now -> noted.compareTo(now) <= 0)
+                                .isPresent()
+                ? noted
+                : running.sinceBoot();
     }
 }

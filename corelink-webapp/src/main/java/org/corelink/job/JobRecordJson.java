@@ -113,7 +113,7 @@ public final class JobRecordJson {
         return time == null ? null : (Long) time.toEpochMilli();
     }
 
-    /** @throws IllegalArgumentException if it isn't a record */
+    /** Throws an {@link IllegalArgumentException} if it isn't a record. */
     public static JobRecord read(JsonObject json) {
         String name = json.requiredText("name");
         JobLabels labels = new JobLabels(

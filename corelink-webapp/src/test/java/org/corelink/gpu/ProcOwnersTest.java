@@ -51,6 +51,17 @@ class ProcOwnersTest {
         assertThat(new ProcOwners(proc).owner(7).startMinutes()).isEqualTo(9);
     }
 
+    /** The process started after 10 minutes, and the node has been up for 100. */
+    @ParameterizedTest
+    @CsvSource({"1800, 30", "60, 10", "999999, 10", "soon, 10"})
+    void commandOfRunStartsWhenItLeavesTheQueue(String noted, long minutes) throws IOException {
+        process(7, "x\0", "", 60_000);
+        Files.writeString(proc.resolve("7/environ"), "CORELINK_RUN_START=" + noted + "\0");
+        Files.writeString(proc.resolve("uptime"), "6000.00 1.00\n");
+
+        assertThat(new ProcOwners(proc).owner(7).startMinutes()).isEqualTo(minutes);
+    }
+
     @Test
     void aProcessThatTheDriverListsAfterItsEndIsNamedAfterAMoment() throws IOException {
         AtomicLong now = new AtomicLong();

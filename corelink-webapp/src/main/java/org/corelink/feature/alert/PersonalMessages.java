@@ -344,7 +344,7 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
 
     /** Two close starts are in the same period of at least one of two series, which are shifted by half a period. */
     private static List<Integer> keys(Job run, String kind, String number) {
-        long start = run.processStart().getEpochSecond();
+        long start = run.start().getEpochSecond();
         List<String> periods = run.slurmLabel().isEmpty()
                 ? List.of(
                         Long.toString(start / SECONDS_PER_START),

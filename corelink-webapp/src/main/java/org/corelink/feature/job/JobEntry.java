@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
  * @param end when it finished, or when a reservation expires; null otherwise
  * @param detail why it is stalled or slow, or how it ended; may be empty
  * @param queue null unless it is queued
- * @param facts what only a job's record tells
  * @param status null unless it is a job that this server tracks
  */
 public record JobEntry(
@@ -100,7 +99,8 @@ public record JobEntry(
         static final Metrics NONE = new Metrics(null, null, null, null);
     }
 
-    /**
+    /** What only a job's record tells.
+     *
      * @param shortId such as {@code ws2/17}; empty for none
      * @param waitedSeconds for GPUs, until it started or ended; null if unknown, or while it is queued
      */

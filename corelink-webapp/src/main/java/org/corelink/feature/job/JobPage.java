@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
@@ -28,6 +29,7 @@ import org.corelink.job.JobRecord;
 import org.corelink.job.JobSummary;
 import org.corelink.job.cluster.Job.GpuKey;
 import org.corelink.job.cluster.Job.JobGpu;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.cluster.KillCommands;
@@ -70,10 +72,11 @@ public class JobPage {
         reader = Objects.requireNonNullElse(request.getRemoteUser(), "");
         zone = new ReaderZone(request);
         String id = Objects.requireNonNullElse(request.getParameter("id"), "");
-        status = tracker.all().stream()
+        Predicate<JobPart> isOfUser = part -> part.record().labels().user().equals(request.getParameter("user"));
+        status = tracker.all(JobPeriod.ALL.length(), part -> part.hasId(id)).stream()
                 .filter(each -> each.job().hasId(id))
                 .findFirst()
-                .or(() -> JobRow.find(tracker.all(JobPeriod.ALL.length()).stream(), request::getParameter))
+                .or(() -> JobRow.find(tracker.all(JobPeriod.ALL.length(), isOfUser).stream(), request::getParameter))
                 .orElse(null);
         user = status == null
                 ? Objects.requireNonNullElse(request.getParameter("user"), "")

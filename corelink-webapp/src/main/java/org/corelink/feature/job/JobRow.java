@@ -175,7 +175,7 @@ public record JobRow(
     }
 
     private static Duration distance(JobStatus status, Instant start) {
-        return Duration.between(start, status.job().processStart()).abs();
+        return Duration.between(start, status.job().start()).abs();
     }
 
     private static @Nullable Instant start(@Nullable String text) {

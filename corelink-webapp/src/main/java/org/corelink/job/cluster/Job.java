@@ -79,9 +79,7 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
 
     /** Whether this is its ID or its short ID, or that of one of its parts. */
     public boolean hasId(String id) {
-        return !id.isEmpty()
-                && parts.stream()
-                        .anyMatch(part -> part.id().equals(id) || part.shortId().equals(id));
+        return parts.stream().anyMatch(part -> part.hasId(id));
     }
 
     public String user() {
@@ -128,11 +126,6 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
 
     public boolean hasStarted() {
         return parts.getFirst().record().start() != null;
-    }
-
-    /** When its first process started, which is the start that earlier releases show. A command waits in its own process. */
-    public Instant processStart() {
-        return labels().starter() == JobLabels.Starter.RUN ? submitted() : start();
     }
 
     /** Whether it went through the queue of CoreLink or Slurm, so that its waiting time is known. */
@@ -193,7 +186,7 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
     /** Relative URL of its page. Nodes of earlier releases find the job by everything but its ID. */
     public String address() {
         return "run?user=" + encoded(user()) + "&program=" + encoded(program()) + "&since="
-                + encoded(Quantity.time(processStart())) + (jobId().isEmpty() ? "" : "&job=" + encoded(slurmLabel()))
+                + encoded(Quantity.time(start())) + (jobId().isEmpty() ? "" : "&job=" + encoded(slurmLabel()))
                 + (number() == null ? "" : "&run=" + number()) + "&id=" + encoded(id());
     }
 

@@ -127,7 +127,7 @@ public final class JobExchange {
             JobResult result = change.job().result();
             if (result == null || (result.noticed().isAfter(now.minus(Replicas.KEPT)) && ++finished <= limit)) {
                 wanted.addFirst(change);
-            } else if (omitted == null && finished > limit) {
+            } else if (omitted == null) {
                 omitted = result.time();
             }
         }
@@ -145,11 +145,12 @@ public final class JobExchange {
             int end = Math.min(changes.size(), start + size);
             long upTo =
                     end == changes.size() ? whole.upTo() : changes.get(end - 1).number();
+            Instant omitted = packets.isEmpty() ? whole.omitted() : null;
             Payload packet = new Batch(
                             whole.log(),
                             after,
                             upTo,
-                            whole.omitted(),
+                            omitted,
                             changes.subList(start, end).stream()
                                     .map(Revision::job)
                                     .toList())
@@ -163,7 +164,7 @@ public final class JobExchange {
                         System.Logger.Level.WARNING,
                         "Job {0} has too many processes to be shown on other nodes until it ends.",
                         changes.get(start).job().number());
-                packet = new Batch(whole.log(), after, upTo, whole.omitted(), List.of()).encode();
+                packet = new Batch(whole.log(), after, upTo, omitted, List.of()).encode();
             }
             packets.add(packet);
             after = upTo;

@@ -21,4 +21,8 @@ public record JobPart(NodeId node, String host, JobRecord record, Instant lastOn
     public String shortId() {
         return record.number() == 0 ? "" : host + "/" + record.number();
     }
+
+    public boolean hasId(String id) {
+        return !id.isEmpty() && (id().equals(id) || shortId().equals(id));
+    }
 }

@@ -76,6 +76,11 @@ public final class JobTracker {
 
     /** The same with the jobs that ended within a longer period. */
     public List<JobStatus> all(Duration period) {
+        return all(period, _ -> true);
+    }
+
+    /** The same, but of the older jobs only those with a matching record. */
+    public List<JobStatus> all(Duration period, Predicate<JobPart> filter) {
         Lists current = lists;
         if (period.compareTo(RECENT) <= 0) {
             return all(current);
@@ -86,7 +91,7 @@ public final class JobTracker {
                 .flatMap(status -> status.job().parts().stream())
                 .map(JobPart::id)
                 .collect(Collectors.toSet());
-        Stream<List<JobPart>> older = JobGrouping.group(replicas.select(since)).stream()
+        Stream<List<JobPart>> older = JobGrouping.group(replicas.select(since, filter)).stream()
                 .filter(parts -> parts.stream().map(JobPart::id).noneMatch(listed::contains));
         return Stream.concat(recent.stream(), ended(older, current.online, since, current.time).stream())
                 .toList();
@@ -135,7 +140,7 @@ public final class JobTracker {
     private void rebuild(Map<NodeId, NodeView> nodes, Predicate<NodeId> online, boolean isSample, Moment now) {
 
         Instant since = now.time().minus(RECENT);
-        List<List<JobPart>> jobs = JobGrouping.group(replicas.select(since));
+        List<List<JobPart>> jobs = JobGrouping.group(replicas.select(since, _ -> true));
         Map<String, ProgressWatch> next = new HashMap<>();
         List<JobStatus> open = new ArrayList<>();
         for (List<JobPart> parts : jobs) {

@@ -141,7 +141,7 @@ final class LegacyJobs {
                     workers.add(new Worker(
                             gpu.index(),
                             process.pid(),
-                            labels(node, gpu.index(), process, launcher),
+                            labels(node, gpu.index(), process),
                             now.minusSeconds(seconds),
                             launcher));
                 }
@@ -150,7 +150,7 @@ final class LegacyJobs {
         return workers.stream().sorted(Comparator.comparing(Worker::start)).toList();
     }
 
-    private JobLabels labels(NodeState node, int gpu, GpuProcess process, @Nullable LauncherReport launcher) {
+    private JobLabels labels(NodeState node, int gpu, GpuProcess process) {
         GpuProcess.Owner owner = process.owner();
         String user = Objects.requireNonNull(owner.user());
         String program = Objects.requireNonNull(owner.program());

@@ -26,7 +26,8 @@ sealed interface RecordMessage {
     /**
      * The records that changed after one revision and up to another.
      *
-     * @param omitted the latest end among the finished jobs that were left out because of the limit; null for none
+     * @param omitted the latest end among the finished jobs that were left out because of their number or age; null for none, and in
+     *     all but the first batch of a response
      */
     record Batch(int log, long after, long upTo, @Nullable Instant omitted, List<JobRecord> jobs)
             implements RecordMessage {}

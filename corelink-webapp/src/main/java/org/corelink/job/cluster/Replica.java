@@ -31,7 +31,7 @@ final class Replica {
     @Nullable
     RecordHead head;
 
-    /** The latest end among the finished jobs that are missing because of the limit. */
+    /** The latest end among the finished jobs that are missing because of the limits. */
     Instant omitted = Instant.MIN;
 
     /** Whether queued jobs are missing because of the limit. */
@@ -46,7 +46,7 @@ final class Replica {
     /** Batches that arrived after a gap, by the revision that they follow. They wait, so that no older version replaces a newer one. */
     private final NavigableMap<Long, Batch> ahead = new TreeMap<>();
 
-    /** Unfinished jobs from before the node's restart, until it has sent them again. */
+    /** Unfinished jobs until the node has sent them again, after its restart or a long gap. */
     private final Map<Long, JobRecord> unconfirmed = new HashMap<>();
 
     Replica(NodeId node, String host, Instant lastOnline, NodeJobs records) {
@@ -61,10 +61,7 @@ final class Replica {
     void onHead(RecordHead next) {
         if (next.log() != log) {
             log = next.log();
-            cursor = 0;
-            ahead.clear();
-            unconfirmed.clear();
-            records.select(job -> !job.isOver() && job.number() > 0).forEach(job -> unconfirmed.put(job.number(), job));
+            startOver();
         }
         head = next;
         if (!isBehind() && records.unfinished() > 0) {
@@ -76,6 +73,13 @@ final class Replica {
             hasLegacyJobs = false;
         }
         lacksQueued &= records.unfinished() > 0;
+    }
+
+    private void startOver() {
+        cursor = 0;
+        ahead.clear();
+        unconfirmed.clear();
+        records.select(job -> !job.isOver() && job.number() > 0).forEach(job -> unconfirmed.put(job.number(), job));
     }
 
     /** The node publishes no records, as after a downgrade. */
@@ -100,6 +104,11 @@ final class Replica {
 
     void accept(Batch batch, int limit) {
         if (batch.log() != log || batch.upTo() <= cursor) {
+            return;
+        }
+        // A job that is running here may be among the finished ones that were left out.
+        if (batch.omitted() != null && batch.after() > 0) {
+            startOver();
             return;
         }
         if (batch.after() > cursor && ahead.size() < MAX_WAITING) {

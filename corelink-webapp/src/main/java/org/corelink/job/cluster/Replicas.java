@@ -3,12 +3,14 @@ package org.corelink.job.cluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -75,10 +77,8 @@ public final class Replicas {
 
     private void trim(Instant now) {
         nodes.values().removeIf(replica -> !replica.node.equals(self) && replica.lastOnline.isBefore(now.minus(KEPT)));
-        others().forEach(replica -> {
-            replica.records.trim(Integer.MAX_VALUE, now.minus(KEPT));
-            replica.records.trim(limit(), Instant.MIN).ifPresent(replica::omit);
-        });
+        others().forEach(replica ->
+                replica.records.trim(limit(), now.minus(KEPT)).ifPresent(replica::omit));
     }
 
     private Stream<Replica> others() {
@@ -109,7 +109,7 @@ public final class Replicas {
                 .toList();
     }
 
-    /** The nodes of which the limit hides jobs that are queued or ended after this time. */
+    /** The nodes of which the limits hide jobs that are queued or ended after this time. */
     public synchronized List<NodeId> truncated(Instant since) {
         return others().filter(replica -> replica.lacksQueued || replica.omitted.isAfter(since))
                 .map(replica -> replica.node)
@@ -130,11 +130,14 @@ public final class Replicas {
                 .sum();
     }
 
-    /** The unfinished records and those that ended since a time, with all that may be parts of the same jobs. */
-    synchronized List<JobPart> select(Instant since) {
+    /** The unfinished records and those that ended since a time, if they match, with all that may be parts of the same jobs. */
+    synchronized List<JobPart> select(Instant since, Predicate<JobPart> filter) {
         Predicate<JobRecord> isRecent =
                 job -> job.result() == null || !job.result().noticed().isBefore(since);
         List<JobPart> parts = parts(nodes.values().stream(), isRecent);
+        parts.removeIf(filter.negate());
+        Set<JobRecord> selected = Collections.newSetFromMap(new IdentityHashMap<>());
+        parts.forEach(part -> selected.add(part.record()));
         Map<Object, Instant> starts = new HashMap<>();
         parts.forEach(part -> Optional.ofNullable(JobGrouping.key(part.record()))
                 .ifPresent(key ->
@@ -143,8 +146,8 @@ public final class Replicas {
         if (first != null) {
             parts.addAll(parts(
                     nodes.values().stream(),
-                    job -> !isRecent.test(job)
-                            && Objects.requireNonNull(job.result()).time().isAfter(first)
+                    job -> (job.result() == null || job.result().time().isAfter(first))
+                            && !selected.contains(job)
                             && starts.containsKey(JobGrouping.key(job))));
         }
         return parts;

@@ -117,7 +117,7 @@ public final class JobRecorder implements AutoCloseable {
         return launchers.addTo(reading);
     }
 
-    /** @param holders the process that keeps the GPUs of each job of {@code corelink run}, by its {@code CORELINK_RUN}; must not block */
+    /** {@code holders} has the process that keeps the GPUs of each job of {@code run}, by its {@code CORELINK_RUN}. It must not block. */
     public synchronized void useLeases(Supplier<Map<String, RunningProcess>> holders) {
         leases = holders;
     }

@@ -23,6 +23,7 @@ import org.corelink.job.JobResult;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
 import org.corelink.node.HostReading;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +81,44 @@ class ReplicasTest {
         assertThat(tracker.all(Duration.ofDays(30))).hasSize(nodes * shown);
         assertThat(tracker.replicas().truncated(NOW.minus(Replicas.KEPT))).hasSize(isTruncated ? nodes : 0);
         assertThat(tracker.replicas().truncated(NOW.minus(Duration.ofDays(1)))).isEmpty();
+    }
+
+    @Test
+    void jobThatEndedLongBeforeAPartitionHealedIsNotLeftRunning() {
+        JobTracker tracker = new JobTracker();
+        NodeJobs records = new NodeJobs();
+        NodeView node = Views.node("ws1", 1);
+        List<Payload> packets = new ArrayList<>();
+        JobExchange other =
+                new JobExchange(1, Optional.of(records), new Replicas(), (_, packet) -> packets.add(packet));
+        JobExchange own = new JobExchange(
+                1,
+                Optional.empty(),
+                tracker.replicas(),
+                (_, packet) -> other.onMessage(new NodeId("self"), packet, NOW));
+        Runnable sync = () -> {
+            for (int i = 0; i < 4; i++) {
+                tracker.look(
+                        Views.view(1, Views.telling(node, other.addTo(HostReading.UNKNOWN))),
+                        new Moment(
+                                NOW,
+                                Duration.ofMinutes(records.revision() * 10 + i).toNanos()));
+                own.tick(NOW);
+                packets.forEach(packet -> own.onMessage(node.id(), packet, NOW));
+                packets.clear();
+            }
+        };
+        JobRecord old = finished(1, NOW.minus(Duration.ofDays(8)));
+        records.put(new JobRecord(
+                1, old.labels(), old.submitted(), old.start(), old.gpus(), old.processes(), null, old.summary(), null));
+        sync.run();
+        assertThat(tracker.runs()).hasSize(1);
+
+        records.put(old);
+        records.put(finished(2, NOW));
+        sync.run();
+
+        assertThat(tracker.all()).extracting(status -> status.job().shortId()).containsExactly("ws1/2");
     }
 
     @ParameterizedTest
