@@ -83,16 +83,12 @@ final class ExitEvents {
 
     /** A socket that receives nothing yet; empty if the kernel refuses. */
     static Optional<NetlinkSocket> subscribe() {
-// Events have the host's process IDs, which mean other processes in a container.
-return PidNamespace.isOfHost(LinuxProcess.PROC)
-    ? subscribe(NetlinkSocket.open(NETLINK_CONNECTOR)).or(() -> subscribe(NetlinkSocket.openOnHost(NETLINK_CONNECTOR)))
-    : Optional.empty();
-}
-
-private static Optional<NetlinkSocket> subscribe(NetlinkSocket socket) {
+        NetlinkSocket socket = NetlinkSocket.open(NETLINK_CONNECTOR);
         ByteBuffer request = NetlinkSocket.allocate(WHAT + Integer.BYTES);
         request.putInt(PROC).putInt(PROC).putLong(0).putInt(Integer.BYTES).putInt(LISTEN);
-        if (socket.bind(PROC)
+        // Events have the host's process IDs, which mean other processes in a container.
+        if (PidNamespace.isOfHost(LinuxProcess.PROC)
+                && socket.bind(PROC)
                 && socket.send(NetlinkSocket.DONE, 0, request)
                 && socket.filter(new long[] {DROP})
                 && isAcknowledged(socket)) {

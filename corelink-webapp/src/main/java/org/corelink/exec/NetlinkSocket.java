@@ -12,7 +12,6 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * A socket to the kernel (netlink(7)).
@@ -34,28 +33,6 @@ record NetlinkSocket(int descriptor) implements AutoCloseable {
 
     static NetlinkSocket open(int protocol) {
         return new NetlinkSocket(LibC.call("socket", AF_NETLINK, SOCK_DGRAM, protocol));
-    }
-
-    /** The same in the network namespace of process 1, if this process may enter it. Only the socket stays there. */
-    static NetlinkSocket openOnHost(int protocol) {
-        // A thread of its own, because it can't be used for anything else afterward.
-        return CompletableFuture.supplyAsync(
-                        () -> {
-                            try (Arena arena = Arena.ofConfined()) {
-                                int namespace = LibC.call(
-                                        "open",
-                                        arena.allocateFrom("/proc/1/ns/net").address(),
-                                        0);
-                                boolean hasEntered = LibC.call("setns", namespace, 0) == 0;
-                                LibC.call("close", namespace);
-                                return hasEntered ? open(protocol) : new NetlinkSocket(-1);
-                            }
-                        },
-                        task -> Thread.ofPlatform()
-                                .daemon()
-                                .name("netlink-open")
-                                .start(task))
-                .join();
     }
 
     static ByteBuffer allocate(int bytes) {

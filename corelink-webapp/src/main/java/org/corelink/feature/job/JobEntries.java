@@ -137,8 +137,7 @@ final class JobEntries {
     /** Why a running job doesn't get on; empty if it does. */
     static Optional<String> progress(JobStatus status, Instant now) {
         if (status.job().isSuspended()) {
-            return Optional.of(
-                    "Its processes are suspended, as after Ctrl-Z. It keeps its GPUs until it's resumed or killed.");
+            return Optional.of("It keeps its GPUs until it's resumed or killed.");
         }
         return Optional.ofNullable(status.progress().noProgressSince())
                 .map(since -> "No progress for " + DetailText.runtime(Duration.between(since, now)) + ".");

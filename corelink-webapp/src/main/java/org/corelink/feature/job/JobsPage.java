@@ -202,6 +202,16 @@ public class JobsPage {
                 .toList();
     }
 
+    /** On the tab of failed jobs, those that may have failed too; null if there are none. */
+    public @Nullable Link getUnknownResults() {
+        long count = found.entries().stream()
+                .filter(entry -> entry.facts().isResultUnknown())
+                .count();
+        return count == 0 || !state.equals(State.FAILED.key())
+                ? null
+                : new Link("", Quantity.count(count), link((getSearch() + " ended").strip(), "", "", 1), false);
+    }
+
     public JobPeriod getPeriod() {
         return period;
     }

@@ -338,7 +338,7 @@ final class RunService {
         if (isShell || hasWaited) {
             answer.append("say You have " + (lease.parts().isEmpty() ? "" : "part of ")
                     + Reservation.names(reservation.gpus()) + " on " + self().name() + " until "
-                    + (isShell ? "this shell" : question.program()) + " exits.\n");
+                    + (isShell ? "this shell" : reservation.purpose()) + " exits.\n");
         }
         if (lease.parts().size() > 1) {
             answer.append("say These are " + lease.parts().size() + " MIG instances. Each process can use only one.\n");

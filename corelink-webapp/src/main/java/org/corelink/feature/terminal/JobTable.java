@@ -139,7 +139,7 @@ public final class JobTable {
             StyledLine line = row(
                     list.entries().get(i).facts().shortId(),
                     rows.get(i),
-                    style(list.entries().get(i).state()),
+                    style(list.entries().get(i)),
                     Style.PLAIN);
             List<String> rest = new ArrayList<>(wrap(details.get(i), isBeside ? room : width - 2));
             lines.add(text(isBeside && !rest.isEmpty() ? line.append(rest.removeFirst(), Style.FAINT) : line));
@@ -172,9 +172,9 @@ public final class JobTable {
         return terminal.color() ? line.toAnsi() : line.toString();
     }
 
-    private static Style style(State state) {
-        return switch (state) {
-            case RUNNING -> Style.GOOD;
+    private static Style style(JobEntry entry) {
+        return switch (entry.state()) {
+            case RUNNING -> entry.facts().isSuspended() ? Style.PLAIN : Style.GOOD;
             case STALLED -> Style.WARNING;
             case FAILED -> Style.BAD;
             case QUEUED, RESERVED, ALLOCATED -> Style.PLAIN;
@@ -198,8 +198,6 @@ public final class JobTable {
                                 : ""))
                 .collect(Collectors.joining(" · "));
     }
-
-
 
     private List<String> notes() {
         Map<UnlistedNode.Reason, List<String>> hosts = list.unlisted().stream()
