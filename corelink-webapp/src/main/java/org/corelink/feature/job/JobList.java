@@ -30,6 +30,16 @@ public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> u
             .thenComparing(JobEntry::id);
 
     public static JobList of(JobTracker tracker, JobPeriod period, ClusterView view, Instant now) {
+        if (period == JobPeriod.HOUR) {
+            return build(tracker, period, view, now);
+        }
+        // A list of all records takes a tenth of the heap.
+        synchronized (JobList.class) {
+            return build(tracker, period, view, now);
+        }
+    }
+
+    private static JobList build(JobTracker tracker, JobPeriod period, ClusterView view, Instant now) {
         List<JobStatus> jobs = tracker.all(period.length());
         Set<Job.GpuKey> used = jobs.stream()
                 .filter(status -> !status.state().isOver())

@@ -1,15 +1,30 @@
 package org.corelink.feature.job;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 import org.corelink.api.ApiResponse;
 import org.corelink.api.Route;
 import org.corelink.api.Route.Call;
 import org.corelink.api.Snapshot;
+import org.corelink.files.WorkQueue;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.shared.Impure;
 
 /** {@code /api/v1/jobs}: what the Jobs tab lists. */
-public record JobListResource(JobTracker tracker) {
+@Impure
+public final class JobListResource {
+    private final JobTracker tracker;
+
+    /** A longer period can have 40,000 jobs. */
+    private final WorkQueue<List<Object>, byte[]> longLists = new WorkQueue<>("job-list", "job lists");
+
+    public JobListResource(JobTracker tracker) {
+        this.tracker = tracker;
+    }
+
     public List<Route> routes() {
         return List.of(Route.json(JobListJson.PATH, this::jobs, "q", "period"));
     }
@@ -21,7 +36,15 @@ public record JobListResource(JobTracker tracker) {
         JobPeriod period = Call.read(() -> JobPeriod.of(call.parameter("period").orElse(JobPeriod.HOUR.key()))
                 .orElseThrow(() -> new IllegalArgumentException("period must be 1h, 24h, 7d or 30d")));
         Snapshot snapshot = call.snapshot();
-        JobList list = JobList.of(tracker, period, snapshot.view(), snapshot.time());
-        return call.answer(JobListJson.write(list.select(filter, reader), snapshot.view()));
+        WorkQueue.Work<byte[]> list = () -> JobListJson.write(
+                JobList.of(tracker, period, snapshot.view(), snapshot.time()).select(filter, reader), snapshot.view());
+        try {
+            return call.answer(
+                    period == JobPeriod.HOUR
+                            ? list.run()
+                            : longLists.get(Arrays.asList(period, call.parameter("q"), reader), list));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 }
