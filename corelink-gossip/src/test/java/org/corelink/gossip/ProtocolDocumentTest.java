@@ -88,7 +88,7 @@ class ProtocolDocumentTest {
                 .results()
                 .forEach(row -> documented.put(Integer.valueOf(row.group(1)), row.group(2)));
 
-        assertThat(documented).hasSize(16).isEqualTo(types);
+        assertThat(documented).hasSize(17).isEqualTo(types);
     }
 
     private static String words(String constant) {

@@ -33,7 +33,7 @@ class BinaryDecoderTest {
     @CsvSource({
         "no type,                          MALFORMED,     '',                         01",
         "type 0,                           UNKNOWN_TYPE,  00,                         01",
-        "type of a newer version,          UNKNOWN_TYPE,  11,                         01",
+        "type of a newer version,          UNKNOWN_TYPE,  12,                         01",
         "beat with hearing,                UNKNOWN_TYPE,  81,                         01",
         "beat that goes on,                MALFORMED,     0100,                       01",
         "note without text,                INVALID_FIELD, 10,                         1061",
