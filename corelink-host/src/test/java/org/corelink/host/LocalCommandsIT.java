@@ -94,7 +94,9 @@ class LocalCommandsIT {
     @Test
     void jobsNeedsNoJavaAndListsReservations() throws Exception {
         assertThat(as(ANNA, raw("jobs"))).isEqualTo("No jobs are running or queued, and no GPUs are reserved.\n0");
-        assertThat(as(ANNA, "corelink jobs team:vision")).contains("Use user:").endsWith("\n2");
+        assertThat(as(ANNA, "corelink jobs team:vision"))
+                .contains("Jobs have user, node")
+                .endsWith("\n2");
         assertThat(as("daemon", "corelink jobs"))
                 .contains("daemon is a system account")
                 .endsWith("\n1");

@@ -5,13 +5,22 @@ import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.cluster.ClusterTotals;
 import org.corelink.cluster.Column;
+import org.corelink.cluster.GpuStatus;
 import org.corelink.cluster.Meaning.Amount;
 import org.corelink.cluster.Meaning.Words;
 import org.corelink.cluster.Row;
 import org.corelink.files.CsvField;
+import org.corelink.gpu.Availability;
+import org.corelink.node.NodeStatus;
+import org.corelink.node.reservation.Reservation;
 import org.corelink.search.RowSelection;
 import org.corelink.search.SearchContext;
 import org.corelink.shared.JsonFields;
@@ -27,6 +36,10 @@ record RowExport(Snapshot snapshot, RowSelection selection, List<Row> rows, int 
     private static final int DECIMALS = 3;
     private static final String ID = "id";
     private static final String TIME = "time";
+    /** Cells such as "12/24 GB" show two columns. */
+    private static final Map<Column, Column> SHOWN_WITH =
+            Map.of(Column.MEMORY, Column.MEMORY_TOTAL, Column.POWER, Column.POWER_LIMIT, Column.USER, Column.RESERVED);
+
     private static final String LINE_END = "\r\n";
 
     /** The rows for this user; null for a program without an account. */
@@ -39,13 +52,14 @@ record RowExport(Snapshot snapshot, RowSelection selection, List<Row> rows, int 
     }
 
     byte[] json() {
-        return JsonFields.document(
-                json -> json.number("revision", snapshot.view().revision())
-                        .object("cluster", fields -> ClusterJson.summary(fields, snapshot))
-                        .text("query", selection.query().toString())
-                        .number("total", total)
-                        .objects("columns", selection.columns(), RowExport::column)
-                        .objects("rows", rows, this::row));
+        return JsonFields.document(json -> json.number(
+                        "revision", snapshot.view().revision())
+                .object("cluster", fields -> ClusterJson.summary(fields, snapshot))
+                .text("query", selection.query().toString())
+                .number("total", total)
+                .number("freeGpuCount", ClusterTotals.of(snapshot.view()).freeGpus())
+                .objects("columns", selection.columns(), RowExport::column)
+                .objects("rows", rows, this::row));
     }
 
     private static void column(JsonFields json, Column column) {
@@ -55,7 +69,17 @@ record RowExport(Snapshot snapshot, RowSelection selection, List<Row> rows, int 
     private void row(JsonFields json, Row row) {
         json.text(ID, row.node().id().value());
         NodeJson.labels(json, row.node().state());
-        for (Column column : selection.columns()) {
+        Set<Column> columns = new TreeSet<>(selection.columns());
+        if (columns.equals(RowSelection.USUAL_COLUMNS)) {
+            columns.addAll(List.of(Column.USER, Column.RUN, Column.SINCE, Column.PROBLEM));
+        }
+        SHOWN_WITH.forEach((column, other) -> {
+            if (columns.contains(column)) {
+                columns.add(other);
+            }
+        });
+        tableTexts(json, row, columns);
+        for (Column column : columns) {
             switch (column.meaning()) {
                 case Amount amount -> {
                     BigDecimal number = number(amount, row);
@@ -69,6 +93,38 @@ record RowExport(Snapshot snapshot, RowSelection selection, List<Row> rows, int 
                     }
                 }
             }
+        }
+    }
+
+    /** What {@code corelink nodes} shows that no column has. */
+    private static void tableTexts(JsonFields json, Row row, Set<Column> columns) {
+        Optional<Availability> availability =
+                row.availability().filter(_ -> row.node().status() == NodeStatus.ONLINE);
+        json.text(
+                "status",
+                availability
+                        .map(found -> GpuStatus.of(row, found).word())
+                        .orElse(row.node().status().label()));
+        if (columns.contains(Column.RUN) && row.gpu() != null) {
+            Optional<Reservation> reservation = row.reservations().stream()
+                    .filter(each -> !each.isUnidentified())
+                    .findFirst();
+            json.text(
+                            "job",
+                            row.reading().processes() == null
+                                    ? null
+                                    : Column.RUN.cell(row).text())
+                    .text(
+                            "statusReason",
+                            availability
+                                    .flatMap(Availability::reason)
+                                    .map(reason -> reason.describe(row.gpu()))
+                                    .orElse(null))
+                    .text("reservedUntil", reservation.map(Reservation::end).orElse(null))
+                    .text("reservedFor", reservation.map(Reservation::purpose).orElse(null));
+        }
+        if (columns.contains(Column.PROBLEM)) {
+            json.text("alert", row.problems().map(row.node()::inWords).collect(Collectors.joining("; ")));
         }
     }
 

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Durations as people write them, in English and with the units of German and French: {@code 90s}, {@code 1,5h}, {@code 1h, 30m},
- * {@code half an hour}, {@code 2 Tage}.
+ * {@code half an hour}, {@code 2 Tage},
+ * and Slurm's {@code 02:00:00} and {@code 1-12:00:00}.
  */
 public final class TypedDuration {
     private static final Pattern PART = Pattern.compile("([0-9]{1,6}(?:[.,][0-9]{1,2})?) ?(\\p{L}+)\\.?");
@@ -47,6 +48,8 @@ public final class TypedDuration {
     /** As in {@code 1:30 h}. */
     private static final Pattern HOURS_AND_MINUTES =
             Pattern.compile("([0-9]{1,3}):([0-5][0-9]) ?(?:h|hrs?|hours?|std\\.?|stunden)$");
+
+    private static final Pattern SLURM = Pattern.compile("^(?:([0-9]{1,3})-)?([0-9]{1,4}):([0-5][0-9]):([0-5][0-9])$");
 
     private TypedDuration() {}
 
@@ -83,7 +86,10 @@ public final class TypedDuration {
     }
 
     private static String withDigits(String typed) {
-        String digits = typed.replaceAll("(?<![0-9])½|^[.,]5", "0.5").replaceAll("½| 1/2(?= )", ".5");
+        String digits = SLURM.matcher(typed)
+                .replaceFirst("0$1d$2h$3m$4s")
+                .replaceAll("(?<![0-9])½|^[.,]5", "0.5")
+                .replaceAll("½| 1/2(?= )", ".5");
         double number = 1;
         int at = 0;
         for (Matcher word = WORD.matcher(digits);

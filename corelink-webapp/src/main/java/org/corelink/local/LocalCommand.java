@@ -12,6 +12,23 @@ public sealed interface LocalCommand {
         return new Simple(name, true, handler);
     }
 
+    /** The same for a declared command. Its handler gets the parsed arguments. */
+    static LocalCommand forViewers(CommandSyntax syntax, ParsedHandler handler) {
+        return forViewers(syntax.verb(), syntax, handler);
+    }
+
+    static LocalCommand forViewers(String name, CommandSyntax syntax, ParsedHandler handler) {
+        return forViewers(name, request -> {
+            try {
+                return handler.run(request, CommandArguments.parse(syntax, request.arguments()));
+            } catch (CommandArguments.UnknownOptionException e) {
+                return LocalReply.notUnderstood();
+            } catch (CommandException e) {
+                return new LocalReply(e.code(), "", String.valueOf(e.getMessage())).withPrintableError();
+            }
+        });
+    }
+
     /** A command for every identified caller. The handler decides what the caller may do. */
     static LocalCommand forAnyone(String name, Handler handler) {
         return new Simple(name, false, handler);
@@ -31,6 +48,13 @@ public sealed interface LocalCommand {
     @FunctionalInterface
     interface Handler {
         LocalReply run(LocalRequest request) throws InterruptedException;
+    }
+
+    /** The same for a declared command. */
+    @FunctionalInterface
+    interface ParsedHandler {
+
+        LocalReply run(LocalRequest request, CommandArguments arguments) throws CommandException, InterruptedException;
     }
 
     /** Runs on a thread of its own, for as long as the client waits. */

@@ -1,5 +1,8 @@
 package org.corelink.local;
 
+import java.util.stream.Collectors;
+import org.corelink.shared.PrintableText;
+
 /**
  * The result of a local command. The client prints both texts as they are, so other users' text must already be printable.
  *
@@ -23,9 +26,19 @@ public record LocalReply(int exitCode, String output, String error) {
     /** The server accepted the connection but didn't reply. */
     public static final int NO_RESPONSE = 106;
 
+    private static final int MAX_LINE = 4_000;
+
     /** Whether the command has run. If not, another way to the server may still work. */
     public boolean isFromCommand() {
         return exitCode < NOT_UNDERSTOOD || exitCode > NO_RESPONSE;
+    }
+
+    /** For an error that can contain users' text. */
+    public LocalReply withPrintableError() {
+        return new LocalReply(
+                exitCode,
+                output,
+                error.lines().map(line -> PrintableText.clean(line, MAX_LINE)).collect(Collectors.joining("\n")));
     }
 
     public static LocalReply ok(String output) {

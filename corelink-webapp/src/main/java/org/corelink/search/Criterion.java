@@ -146,14 +146,8 @@ sealed interface Criterion
         }
 
         boolean compares(double value) {
-            return switch (operator) {
-                case CONTAINS, EQUAL -> magnitude.isAbout(value);
-                case NOT_EQUAL -> !magnitude.isAbout(value);
-                case GREATER -> value > magnitude.value();
-                case GREATER_EQUAL -> value >= magnitude.value() || isShownSo(value);
-                case LESS -> value < magnitude.value();
-                case LESS_EQUAL -> value <= magnitude.value() || isShownSo(value);
-            };
+            boolean isInclusive = operator == Operator.GREATER_EQUAL || operator == Operator.LESS_EQUAL;
+            return operator.holds(value, magnitude) || (isInclusive && isShownSo(value));
         }
 
         /** Sizes are shown as whole numbers, so that a card of 80 GB with 79.6 GiB has at least 80. */
@@ -368,6 +362,17 @@ sealed interface Criterion
                     .findFirst()
                     .map(String::length)
                     .orElse(0);
+        }
+
+        boolean holds(double value, QueryNumber bound) {
+            return switch (this) {
+                case CONTAINS, EQUAL -> bound.isAbout(value);
+                case NOT_EQUAL -> !bound.isAbout(value);
+                case GREATER -> value > bound.value();
+                case GREATER_EQUAL -> value >= bound.value();
+                case LESS -> value < bound.value();
+                case LESS_EQUAL -> value <= bound.value();
+            };
         }
 
         /** Whether it compares words; the others need an order. */

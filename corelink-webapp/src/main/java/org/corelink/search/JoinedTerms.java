@@ -4,19 +4,24 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.corelink.search.Criterion.Term;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The terms of an alternative while it is read. "and" and "not" are joints where a column or a keyword stands beside them; among other
  * words they are text, because a search for text must stay possible.
  */
-final class JoinedTerms {
-    private final List<Term> terms = new ArrayList<>();
+final class JoinedTerms<T> {
+
+    private final QueryGrammar<T> grammar;
+    private final List<T> terms = new ArrayList<>();
     private final Map<Integer, Joint> joints = new HashMap<>();
 
+    JoinedTerms(QueryGrammar<T> grammar) {
+        this.grammar = grammar;
+    }
+
     /** Adds a term, which may be a joint. */
-    void add(Term term, @Nullable Joint joint) {
+    void add(T term, @Nullable Joint joint) {
         if (joint != null) {
             joints.put(terms.size(), joint);
         }
@@ -33,23 +38,22 @@ final class JoinedTerms {
     }
 
     /** The terms without the joints. */
-    List<Term> joined() {
-        boolean hasCondition = terms.stream().anyMatch(term -> !(term.criterion() instanceof Criterion.Anywhere));
-        List<Term> joined = new ArrayList<>();
+    List<T> joined() {
+        boolean hasCondition = !terms.stream().allMatch(grammar::isText);
+        List<T> joined = new ArrayList<>();
         for (int i = terms.size() - 1; i >= 0; i--) {
             Joint joint = joints.get(i);
-            Term term = terms.get(i);
+            T term = terms.get(i);
             if (joint == null || joined.isEmpty() || (!hasCondition && isWord(term))) {
                 joined.addFirst(term);
             } else if (joint == Joint.NOT) {
-                Term next = joined.removeFirst();
-                joined.addFirst(new Term(!next.negated(), next.criterion()));
+                joined.addFirst(grammar.negate(joined.removeFirst()));
             }
         }
         return joined;
     }
 
-    private static boolean isWord(Term term) {
+    private boolean isWord(T term) {
         return term.toString().chars().anyMatch(Character::isLetter);
     }
 }

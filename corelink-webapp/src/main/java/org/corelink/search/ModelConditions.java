@@ -12,7 +12,7 @@ import org.corelink.search.ModelCriterion.Serves;
 import org.corelink.search.fit.ModelName;
 
 /** Reads the conditions about models. */
-abstract class ModelConditions extends QueryText {
+abstract class ModelConditions extends QueryGrammar<Criterion.Term> {
     /** Labels can have these names, too: {@code cuda=12}. */
     private static final Pattern OF_MODEL = Pattern.compile(
             "(?i)(serves|cuda|fits-shared|fits)(?: *(?<![a-z]=)([<>≥≤]=?|=[<>]|:)|(?<=fits|shared)( )(?=\\S))");

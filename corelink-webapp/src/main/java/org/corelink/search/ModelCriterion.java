@@ -54,7 +54,7 @@ sealed interface ModelCriterion extends Criterion {
         @Override
         public boolean matches(Row row, SearchContext context) {
             return row.gpu() != null
-                    && RoomSearch.on(row.node(), size.mib(), includeShared)
+                    && RoomSearch.on(row.node(), size.mib(), includeShared, null)
                             .filter(room -> room.from() == null
                                     && room.gpus().contains(row.gpu().index()))
                             .isPresent();

@@ -65,6 +65,29 @@ public final class Query {
         }
     }
 
+    /** Whether a text that starts with a minus starts with a term, such as {@code -busy} or {@code -u anna}, and not with an unknown option. */
+    public static boolean isDashedTerm(String text) {
+        try {
+            return text.matches("(?s)-[^\\s-]\\S++.*+")
+                    || (text.startsWith("-") && JobQueryReader.foreign(text, 0).isPresent());
+        } catch (QueryException e) {
+            return false;
+        }
+    }
+
+    /** A sentence for each size in a search that tables show as another number. The size of a card is as it is sold. */
+    public static List<String> conversions(String text) {
+        return (parse(text) instanceof QueryResult.Understood(Query query) ? query : ALL)
+                .alternatives.stream()
+                        .flatMap(List::stream)
+                        .flatMap(term ->
+                                term.criterion() instanceof OfAmount amount && amount.of() != Column.MEMORY_TOTAL
+                                        ? amount.magnitude().conversion().stream()
+                                        : Stream.empty())
+                        .distinct()
+                        .toList();
+    }
+
     /** A text in quotes, which a query never reads as anything else. */
     public static String quoted(String text) {
         return TextCase.quoted(text);

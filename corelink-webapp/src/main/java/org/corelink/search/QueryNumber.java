@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.cluster.Column;
 import org.corelink.cluster.Meaning.Amount;
+import org.corelink.cluster.Quantity;
 import org.corelink.gpu.Unit;
 
 /**
@@ -49,6 +49,18 @@ record QueryNumber(BigDecimal number, String symbol, double factor) {
     /** Whether it was written as a percentage where the column counts in another unit. */
     boolean isShareOf(Unit unit) {
         return symbol.equals(SHARE) && unit != Unit.PERCENT;
+    }
+
+    /** The same size as tables show it, in powers of 1,024; empty unless it was written in powers of ten. */
+    Optional<String> asShown() {
+        return symbol.matches("[MGT]B") ? Optional.of(Quantity.gib(Math.round(value())) + " GB") : Optional.empty();
+    }
+
+    /** Explains {@link #asShown}. */
+    Optional<String> conversion() {
+        return asShown()
+                .map(shown -> "Note: In a search, " + symbol + " is a power of ten, so " + this + " is shown as "
+                        + shown + ". To compare with the shown values, leave out the unit.");
     }
 
     @Override
@@ -97,19 +109,19 @@ record QueryNumber(BigDecimal number, String symbol, double factor) {
                     : amount.unit().symbol(unit);
         }
 
-        static QueryNumber of(Column column, Amount amount, String text, int place) throws QueryException {
+        static QueryNumber of(String key, Amount amount, String text, int place) throws QueryException {
             Matcher form = FORM.matcher(text);
             if (!form.matches()) {
                 throw new QueryException(
                         place,
-                        "\"" + text + "\" isn't a number. Example: " + column.key() + ">80"
+                        "\"" + text + "\" isn't a number. Example: " + key + ">80"
                                 + amount.unit().usual().text());
             }
             BigDecimal number = new BigDecimal(form.group(1).replace(',', '.'));
             String written = form.group(2).strip();
             if (written.startsWith(",")) {
                 throw new QueryException(
-                        place + form.start(2), noUnit(column, amount, written) + ". Numbers look like 1.5 or 20000");
+                        place + form.start(2), noUnit(key, amount, written) + ". Numbers look like 1.5 or 20000");
             }
             if (written.isEmpty()) {
                 requireClear(form.group(1), amount.unit().usual().factor(), place);
@@ -117,7 +129,7 @@ record QueryNumber(BigDecimal number, String symbol, double factor) {
             }
             Optional<Unit.Symbol> symbol = symbol(amount, written);
             if (symbol.isEmpty()) {
-                throw new QueryException(place + form.start(2), noUnit(column, amount, written));
+                throw new QueryException(place + form.start(2), noUnit(key, amount, written));
             }
             requireClear(form.group(1), symbol.get().factor(), place);
             return new QueryNumber(number, symbol.get().text(), symbol.get().factor());
@@ -133,11 +145,11 @@ record QueryNumber(BigDecimal number, String symbol, double factor) {
             }
         }
 
-        private static String noUnit(Column column, Amount amount, String written) {
+        private static String noUnit(String key, Amount amount, String written) {
             String units =
                     amount.unit().symbols().stream().map(Unit.Symbol::text).collect(Collectors.joining(", "));
             String share = amount.whole() == null ? "" : (units.isEmpty() ? "" : ", ") + QueryNumber.SHARE;
-            String what = "\"" + written + "\" isn't a unit for " + column.key();
+            String what = "\"" + written + "\" isn't a unit for " + key;
             return (units + share).isEmpty() ? what + ". Use a plain number" : what + ". Use " + units + share;
         }
     }

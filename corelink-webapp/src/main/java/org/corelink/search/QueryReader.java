@@ -1,12 +1,12 @@
 package org.corelink.search;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.Meaning.Amount;
@@ -19,30 +19,13 @@ import org.corelink.search.Criterion.Term;
 import org.corelink.search.QueryNumber.QueryNumberReader;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads queries from left to right:
- *
- * <pre>
- * query       = alternative { "or" alternative }
- * alternative = term { term }
- * term        = [ "-" ] ( text | column operator text )
- * operator    = ":" | "=" | "!=" | ">" | ">=" | "&lt;" | "&lt;="
- * text        = any characters but spaces and quotes | '"' any characters, \" and \\ for these '"'
- * </pre>
- *
- * <p>Typographic letters count as those of a plain keyboard. {@link Joint} and {@link Operator} list other usual spellings.
- */
+/** Reads the terms of a search for GPUs. */
 final class QueryReader extends ModelConditions {
-    private static final Pattern GROUPS_OF_DIGITS = Pattern.compile("((?: [0-9]{3})++) ?([^\\s\"0-9]+)");
+
     /** As in {@code P8}. */
     private static final Pattern PERFORMANCE = Pattern.compile("^[Pp](?=[0-9])");
 
-    private static final Pattern SHORT_NUMBER = Pattern.compile("[0-9]{1,3}");
-
     private static final Pattern AMOUNT = Pattern.compile("[0-9]{1,6}(?:[.,][0-9]+)?(?: ?[%°][cC]?)?(?!\\S)");
-
-    /** A comma before another condition, as in {@code util>80,temp<50}. */
-    private static final Pattern NEXT_CONDITION = Pattern.compile(",(?=\\p{L})");
 
     private static final Pattern GPU_TYPE = Pattern.compile("(?i)gpu types?(?!\\S)");
 
@@ -81,79 +64,32 @@ final class QueryReader extends ModelConditions {
     }
 
     private static QueryReader within(String text, @Nullable Set<String> labels) throws QueryException {
-        if (text.length() > Query.MAX_LENGTH) {
-            throw new QueryException(Query.MAX_LENGTH, "A search can have at most " + Query.MAX_LENGTH + " characters");
-        }
-        return new QueryReader(text, labels, new ValueLists());
+        return new QueryReader(withinLimit(text), labels, new ValueLists());
     }
 
-    private List<List<Term>> alternatives() throws QueryException {
-        List<List<Term>> alternatives = new ArrayList<>();
-        JoinedTerms terms = new JoinedTerms();
-        int count = 0;
-        int or = -1;
-        while (skipSpaces()) {
-            Optional<Joint> joint = joint();
-            if (joint.filter(Joint.OR::equals).isPresent()) {
-                or = at;
-                needsTerms(terms, or);
-                alternatives.addAll(lists.separate(terms.joined()));
-                terms = new JoinedTerms();
-                bare();
-                continue;
-            }
-            boolean isForeign = ForeignSyntax.at(text, at).isPresent();
-            if (joint.isEmpty() && !isForeign && skipWordsWithoutMeaning()) {
-                continue;
-            }
-            limit(++count);
-            // Such as "not responding".
-            boolean isJoint = Synonyms.at(text, at).isEmpty();
-            for (Term term : terms(terms.endsWithNot())) {
-                terms.add(term, isJoint ? joint.orElse(null) : null);
-            }
-        }
-        if (or >= 0) {
-            needsTerms(terms, or);
-        }
-        if (!terms.isEmpty()) {
-            alternatives.addAll(lists.separate(terms.joined()));
-        }
-        limit(alternatives.stream().mapToInt(List::size).sum());
-        return alternatives;
+    @Override
+    Term term() throws QueryException {
+        return new Term(false, criterion());
     }
 
-    /** The next term, or the terms that foreign syntax stands for. */
-    private List<Term> terms(boolean isAfterNot) throws QueryException {
-        int start = at;
-        boolean negated = ForeignSyntax.at(text, at).isEmpty() && isNegated();
-        Optional<Phrase.Found> foreign = ForeignSyntax.at(text, at);
-        if (foreign.isEmpty()) {
-            return List.of(new Term(negated, criterion()));
-        }
-        at = foreign.get().end();
-        List<Term> terms = new ArrayList<>();
-        try {
-            QueryReader reader = new QueryReader(foreign.get().condition(), labels, lists);
-            while (reader.skipSpaces()) {
-                terms.addAll(reader.terms(false));
-            }
-        } catch (QueryException e) {
-            throw e.at(start);
-        }
-        if (terms.size() > 1 && (negated || isAfterNot)) {
-            throw new QueryException(start, "Only a single condition can be negated, but this stands for several");
-        }
-        return terms.stream()
-                .map(term -> new Term(negated != term.negated(), term.criterion()))
-                .toList();
+    @Override
+    Term negate(Term term) {
+        return new Term(!term.negated(), term.criterion());
     }
 
-    private boolean skipWordsWithoutMeaning() {
-        Optional<Phrase.Found> phrase =
-                Phrase.at(text, at).filter(found -> found.condition().isEmpty());
-        phrase.ifPresent(found -> at = found.end());
-        return phrase.isPresent();
+    @Override
+    boolean isText(Term term) {
+        return term.criterion() instanceof Criterion.Anywhere;
+    }
+
+    @Override
+    QueryReader reader(String other) {
+        return new QueryReader(other, labels, lists);
+    }
+
+    @Override
+    List<List<Term>> separate(List<Term> terms) {
+        return lists.separate(terms);
     }
 
     private List<Term> ofColumn(Column column) throws QueryException {
@@ -177,40 +113,11 @@ final class QueryReader extends ModelConditions {
         return terms;
     }
 
-    private void skip(Operator operator) {
-        at += operator.lengthAt(text, at);
-    }
-
     /** "80" below "Utilisation" means at least 80, and "3" below "GPU" means GPU 3. */
     private static Operator usualOperator(Column column) {
         return column.meaning() instanceof Amount amount && amount.unit() != Unit.NUMBER
                 ? Operator.GREATER_EQUAL
                 : Operator.CONTAINS;
-    }
-
-    private void limit(int count) throws QueryException {
-        if (count > Query.MAX_TERMS) {
-            throw new QueryException(at, "A search can have at most " + Query.MAX_TERMS + " conditions");
-        }
-    }
-
-    private static void needsTerms(JoinedTerms terms, int or) throws QueryException {
-        if (terms.isEmpty()) {
-            throw new QueryException(
-                    or, "\"or\" needs a condition on both sides. To search for the word, put it in quotes");
-        }
-    }
-
-    /** A hyphen or an exclamation mark before anything but a space. */
-    private boolean isNegated() {
-        boolean negated = (text.charAt(at) == '-'
-                        || (text.charAt(at) == '!' && Operator.at(text, at).isEmpty()))
-                && at + 1 < text.length()
-                && !isSpace(at + 1);
-        if (negated) {
-            at++;
-        }
-        return negated;
     }
 
     private Criterion criterion() throws QueryException {
@@ -387,10 +294,6 @@ final class QueryReader extends ModelConditions {
                 .map(status -> new Criterion.OfStatus(status, wanted));
     }
 
-    private QueryException missingValue(String key, Operator operator) {
-        return new QueryException(at, "Add a value after \"" + key + operator.sign() + "\"");
-    }
-
     private Criterion ofLabel(String name, Operator operator) throws QueryException {
         skip(operator);
         if (!skipSpaces()) {
@@ -431,7 +334,7 @@ final class QueryReader extends ModelConditions {
                 + (mayBeLabel && labels == null ? " For a label, use label:" + word + "=VALUE" : "");
     }
 
-    private static String textOperator(String key, Operator operator) {
+    static String textOperator(String key, Operator operator) {
         return key + " is text, so \"" + operator.sign() + "\" doesn't apply. Use \":\", \"=\" or \"!=\"";
     }
 
@@ -449,21 +352,30 @@ final class QueryReader extends ModelConditions {
         return switch (column.meaning()) {
             case Words words -> ofWords(column, words, operator, sign, value, start, !quoted);
             case Amount amount -> {
-                String typed = quoted ? value : untilNextCondition(value, start);
-                String first = column == Column.PERFORMANCE_STATE
-                        ? PERFORMANCE.matcher(typed).replaceFirst("")
-                        : typed;
-                String number = first + moreDigits(amount, first);
-                String unit = unitBehind(amount, number);
-                yield new Criterion.OfAmount(
-                        column,
-                        amount,
-                        operator == Operator.CONTAINS ? Operator.EQUAL : operator,
-                        QueryNumberReader.of(
+                Operator exact = operator == Operator.CONTAINS ? Operator.EQUAL : operator;
+                List<Criterion> listed = wholeNumbers(exact, value).stream()
+                        .filter(_ -> amount.unit() == Unit.NUMBER || amount.unit() == Unit.COUNT)
+                        .<Criterion>map(each -> new Criterion.OfAmount(
+                                column, amount, exact, QueryNumber.of(BigDecimal.valueOf(each), amount.unit())))
+                        .toList();
+                String number = column == Column.PERFORMANCE_STATE
+                        ? PERFORMANCE.matcher(value).replaceFirst("")
+                        : value;
+                yield listed.isEmpty()
+                        ? new Criterion.OfAmount(
                                 column,
                                 amount,
-                                number + (unit.isEmpty() && QueryNumberReader.isNumber(number) ? usualUnit : unit),
-                                start));
+                                exact,
+                                number(
+                                        column.key(),
+                                        amount,
+                                        number,
+                                        start + value.length() - number.length(),
+                                        usualUnit))
+                        : listed.size() == 1
+                                ? listed.getFirst()
+                                : lists.add(
+                                        new Criterion.Aliased(column.key(), exact, value, listed.getFirst()), listed);
             }
         };
     }
@@ -505,41 +417,5 @@ final class QueryReader extends ModelConditions {
 
     private static boolean fits(String word, Operator operator, String value) {
         return operator == Operator.CONTAINS ? TextCase.contain(word, value) : word.equalsIgnoreCase(value);
-    }
-
-    /** The value before a comma that begins the next condition. */
-    private String untilNextCondition(String value, int start) {
-        Matcher next = NEXT_CONDITION.matcher(value);
-        if (!next.find()) {
-            return value;
-        }
-        at = start + next.end();
-        return value.substring(0, next.start());
-    }
-
-    /** The other digits of a number that has spaces between its groups, and a unit: {@code 20 000 MB}. */
-    private String moreDigits(Amount amount, String value) {
-        Matcher groups = GROUPS_OF_DIGITS.matcher(text).region(at, text.length());
-        if (!SHORT_NUMBER.matcher(value).matches()
-                || !groups.lookingAt()
-                || QueryNumberReader.symbol(amount, withoutPunctuation(groups.group(2)))
-                        .isEmpty()) {
-            return "";
-        }
-        at = groups.end(1);
-        return groups.group(1).replace(" ", "");
-    }
-
-    /** The unit that stands behind a number and a space; otherwise nothing, and the word is left for the next term. */
-    private String unitBehind(Amount amount, String value) {
-        int end = at;
-        if (QueryNumberReader.isNumber(value) && skipSpaces()) {
-            String word = withoutPunctuation(bare());
-            if (QueryNumberReader.symbol(amount, word).isPresent()) {
-                return word;
-            }
-        }
-        at = end;
-        return "";
     }
 }

@@ -206,7 +206,12 @@ public record QueryWords(List<Row> rows) {
                 ? ((Amount) amount.of().meaning()).unit().usual().text()
                 : number.symbol();
         // Pages write GB.
-        return (number.number().toPlainString() + " " + unit.replace("iB", "B")).strip();
+        return (number.number().toPlainString() + " " + unit.replace("iB", "B")).strip()
+                + number.asShown()
+                        .filter(_ -> amount.of() != Column.MEMORY_TOTAL)
+                        .map(message("shown")::formatted)
+                        .map(" "::concat)
+                        .orElse("");
     }
 
     private static String sign(Operator operator) {

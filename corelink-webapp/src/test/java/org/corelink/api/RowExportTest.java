@@ -61,10 +61,10 @@ class RowExportTest {
                 StandardCharsets.UTF_8);
         assertThat(json)
                 .isEqualTo("{\"revision\":7,\"cluster\":" + summary(snapshot)
-                        + ",\"query\":\"temp>70\",\"total\":2,\"columns\":[{\"key\":\"node\"},"
+                        + ",\"query\":\"temp>70\",\"total\":2,\"freeGpuCount\":0,\"columns\":[{\"key\":\"node\"},"
                         + "{\"key\":\"util\",\"unit\":\"%\"},{\"key\":\"mem\",\"unit\":\"GiB\"}],"
-                        + "\"rows\":[{\"id\":\"a\",\"node\":\"a\",\"util\":50,\"mem\":11.994},"
-                        + "{\"id\":\"a\",\"node\":\"a\",\"mem\":11.994}]}");
+                        + "\"rows\":[{\"id\":\"a\",\"status\":\"busy\",\"node\":\"a\",\"util\":50,\"mem\":11.994,\"memall\":23.988},"
+                        + "{\"id\":\"a\",\"status\":\"busy\",\"node\":\"a\",\"mem\":11.994,\"memall\":23.988}]}");
     }
 
     private static String summary(Snapshot snapshot) {

@@ -146,7 +146,7 @@ class ModelQueryTest {
                                         .toList(),
                                 null)
                         .with(new ReservationReading(List.of(reservation), null, List.of())));
-        assertThat(RoomSearch.rooms(Views.view(1, reserved, NODES.get(1)), 40_000, true))
+        assertThat(RoomSearch.rooms(Views.view(1, reserved, NODES.get(1)), 40_000, true, null))
                 .extracting(ModelRoom::from, ModelRoom::gpus)
                 .containsExactly(tuple(null, List.of(0, 1)), tuple(END, List.of(0)));
     }

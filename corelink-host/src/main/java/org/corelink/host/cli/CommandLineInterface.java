@@ -111,7 +111,8 @@ public final class CommandLineInterface {
         }
         try {
             parser.registerConverter(Path.class, new PathReader(host));
-            parser.setDefaultValueProvider(settings).parseArgs(arguments);
+            parser.setDefaultValueProvider(settings)
+                    .parseArgs(command.forParser(invocation.arguments()).toArray(String[]::new));
             if (command.help) {
                 return help(subcommand, parser);
             }
@@ -162,7 +163,11 @@ public final class CommandLineInterface {
             return e.isUnreachable() ? ExitCode.NOT_RUNNING : ExitCode.FAILED;
         } catch (ConsoleException e) {
             terminal.printError(e.getMessage());
-            return e.kind() == ConsoleException.Cause.NO_RESPONSE ? ExitCode.NOT_RUNNING : ExitCode.FAILED;
+            return switch (e.kind()) {
+                case NO_RESPONSE -> ExitCode.NOT_RUNNING;
+                case INVALID_INPUT -> ExitCode.USAGE;
+                default -> ExitCode.FAILED;
+            };
         } catch (SettingsException e) {
             terminal.printError(e.getMessage());
             return ExitCode.PREREQUISITE_MISSING;

@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.corelink.files.ErrorText;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.cli.PortOptions.ConsolePortOption;
@@ -16,6 +18,7 @@ import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.RoomList;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.search.fit.ContextLength;
+import org.corelink.search.fit.FitAnswer;
 import org.corelink.search.fit.ModelName;
 import org.corelink.search.fit.ModelSize;
 import org.jspecify.annotations.Nullable;
@@ -105,45 +108,36 @@ final class FitsCommand extends HostCommand {
             terminal.printError(ErrorText.of(refusal));
             return ExitCode.FAILED;
         }
-        List<RoomList> lists = new ArrayList<>();
+        RoomList list;
         ClusterSource source = new ClusterAccess(commands).open(port.number);
         try (var _ = source.client()) {
-            for (ModelSize size : sizes) {
-                lists.add(RoomList.request(source, context == null ? size : size.with(context), shared || !isFlagForm));
-            }
+            FitAnswer answer = FitAnswer.of(
+                    sizes.stream()
+                            .map(size -> context == null ? size : size.with(context))
+                            .toList(),
+                    mib -> RoomList.request(source, mib, shared || !isFlagForm, !isFlagForm));
+            list = new RoomList(answer, terminal.output(), Instant.now());
         }
-        RoomList main = lists.getFirst();
-        List<RoomList> alternatives = lists.subList(1, lists.size());
         if (json) {
-            terminal.print(main.json(alternatives));
+            terminal.print(list.json());
         } else if (isFlagForm && !shared) {
-            printForScripts(terminal, main, alternatives);
+            printForScripts(terminal, list);
         } else {
-            print(terminal, main, alternatives);
+            Stream.of(list.answerLines(), list.roomLines(true), list.estimateLines(), list.alternativeLines())
+                    .filter(paragraph -> !paragraph.isEmpty())
+                    .flatMap(paragraph -> Stream.concat(Stream.of(""), paragraph.stream()))
+                    .skip(1)
+                    .forEach(terminal::print);
         }
-        return main.fits() ? ExitCode.DONE : ExitCode.FAILED;
-    }
-
-    private static void print(Terminal terminal, RoomList main, List<RoomList> alternatives) {
-        main.estimateLines().forEach(terminal::print);
-        terminal.print("");
-        if (main.fits()) {
-            main.roomLines(true).forEach(terminal::print);
-        } else {
-            main.reasonLines().forEach(terminal::printError);
-        }
-        if (!alternatives.isEmpty()) {
-            terminal.print("");
-            alternatives.forEach(each -> terminal.print(each.alternativeLine()));
-        }
+        return list.fits() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     /** Scripts expect one summary line, and take each further line of standard output for a node with room. */
-    private static void printForScripts(Terminal terminal, RoomList main, List<RoomList> alternatives) {
+    private static void printForScripts(Terminal terminal, RoomList main) {
         terminal.print(main.estimateLines().getFirst());
         main.estimateLines().stream().skip(1).forEach(terminal::printProgress);
         main.roomLines(false).forEach(terminal::print);
-        (main.fits() ? main.noteLines() : main.reasonLines()).forEach(terminal::printError);
-        alternatives.forEach(each -> terminal.printProgress(each.alternativeLine()));
+        (main.fits() ? main.noteLines() : main.answerLines()).forEach(terminal::printError);
+        main.alternativeLines().forEach(terminal::printProgress);
     }
 }

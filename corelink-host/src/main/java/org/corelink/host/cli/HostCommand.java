@@ -1,6 +1,7 @@
 package org.corelink.host.cli;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Set;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.enrolment.JoinException;
@@ -59,6 +60,16 @@ abstract class HostCommand {
      */
     void check(Host host) throws IOException {
         // The parser has checked each option.
+    }
+
+    /** Adds options that have no annotated field. */
+    void declare(CommandSpec command) {
+        // Most commands have none.
+    }
+
+    /** The arguments that picocli reads. */
+    List<String> forParser(List<String> arguments) {
+        return arguments;
     }
 
     /** Options of all other commands that this one does not accept. */

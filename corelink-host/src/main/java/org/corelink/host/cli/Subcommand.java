@@ -5,6 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.corelink.feature.reservation.ReservationSyntax;
+import org.corelink.feature.terminal.TerminalSyntax;
+import org.corelink.local.CommandSyntax;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -25,15 +28,15 @@ enum Subcommand {
     BUILD("build", Group.CONTAINER, "Build the container image", BuildCommand::new),
 
     STATUS("status", Group.CLUSTER, "Show how CoreLink runs here, free GPUs and active alerts", StatusCommand::new),
-    NODES("nodes", Group.CLUSTER, "List nodes and GPUs, and who's using them", NodesCommand::new),
-    TOP("top", Group.CLUSTER, "Watch nodes and GPUs live", TopCommand::new),
-    JOBS("jobs", Group.CLUSTER, "List running, queued and finished jobs, and reservations", JobsCommand::new),
-    MODELS("models", Group.CLUSTER, "List the models being served, with load and endpoints", ModelsCommand::new),
+    NODES(TerminalSyntax.NODES, Group.CLUSTER, () -> new NodesCommand(TerminalSyntax.NODES)),
+    TOP(TerminalSyntax.TOP, Group.CLUSTER, TopCommand::new),
+    JOBS(TerminalSyntax.JOBS, Group.CLUSTER, JobsCommand::new),
+    MODELS(TerminalSyntax.MODELS, Group.CLUSTER, ModelsCommand::new),
     FITS("fits", Group.CLUSTER, "Find nodes with enough free GPU memory for a model", FitsCommand::new),
 
-    RUN("run", Group.GPUS, "Run a command on this node's free GPUs, or queue for them", RunCommand::new),
-    RESERVE("reserve", Group.GPUS, "Reserve GPUs for a period of time", ReserveCommand::new),
-    RELEASE("release", Group.GPUS, "Release your reservation", ReleaseCommand::new),
+    RUN(ReservationSyntax.RUN, Group.GPUS, RunCommand::new),
+    RESERVE(ReservationSyntax.RESERVE, Group.GPUS),
+    RELEASE(ReservationSyntax.RELEASE, Group.GPUS),
 
     SEAL("encrypt", Group.ENCRYPTION, "Turn on encryption for cluster traffic", SealCommand::new),
     INVITE("invite", Group.ENCRYPTION, "Print a join command for new nodes and wait for them", InviteCommand::new),
@@ -44,8 +47,8 @@ enum Subcommand {
 
     CHECK("check", Group.ADMIN, "Check this node's prerequisites and network", CheckCommand::new),
     CONFIG("config", Group.ADMIN, "Show the current settings and where they come from", ConfigCommand::new),
-    DRAIN("drain", Group.ADMIN, "Start maintenance: keep new jobs off this node", DrainCommand::new),
-    UNDRAIN("undrain", Group.ADMIN, "End maintenance on this node", UndrainCommand::new),
+    DRAIN(ReservationSyntax.DRAIN, Group.ADMIN),
+    UNDRAIN(ReservationSyntax.UNDRAIN, Group.ADMIN),
     MAY_RESTART("may-restart", Group.ADMIN, "Check whether it's safe to reboot this node", MayRestartCommand::new),
     WAKE("wake", Group.ADMIN, "Power on a node with Wake-on-LAN and wait for it", WakeCommand::new),
     GPU_REPORT("gpu-report", Group.ADMIN, "Print this node's GPU details for a support case", GpuReportCommand::new),
@@ -63,6 +66,14 @@ enum Subcommand {
 
     @SuppressWarnings("ImmutableEnumChecker") // A constructor, which has no state.
     private final Supplier<HostCommand> command;
+
+    Subcommand(CommandSyntax syntax, Group group) {
+        this(syntax, group, () -> new ClusterCommand(syntax));
+    }
+
+    Subcommand(CommandSyntax syntax, Group group, Supplier<HostCommand> command) {
+        this(syntax.verb(), group, syntax.summary(), command);
+    }
 
     Subcommand(String verb, Group group, String summary, Supplier<HostCommand> command) {
         this.verb = verb;
@@ -138,6 +149,7 @@ enum Subcommand {
         HostCommand options = command.get();
         CommandLine parser = new CommandLine(options).setCommandName(verb);
         CommandSpec spec = parser.getCommandSpec();
+        options.declare(spec);
         options.refusedOptions().forEach(name -> spec.remove(spec.findOption(name)));
         OptionValues.register(parser);
         return parser;

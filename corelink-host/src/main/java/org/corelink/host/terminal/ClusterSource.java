@@ -23,6 +23,7 @@ import org.corelink.shared.JsonObject;
 public record ClusterSource(ConsoleClient client, String authorization) {
     static final String ROWS = "/api/v1/rows.json";
     private static final int OK = 200;
+    private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
 
     /** The selected rows, as the JSON of the console. */
@@ -54,6 +55,7 @@ public record ClusterSource(ConsoleClient client, String authorization) {
         return switch (response.status()) {
             case OK -> response.body();
             case UNAUTHORIZED -> throw new ConsoleException(Cause.NOT_SIGNED_IN, "CoreLink requires a sign-in.");
+            case BAD_REQUEST -> throw new ConsoleException(Cause.INVALID_INPUT, problem(response));
             default -> throw new ConsoleException(Cause.ERROR, problem(response));
         };
     }

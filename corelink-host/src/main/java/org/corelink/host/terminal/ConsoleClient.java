@@ -24,6 +24,8 @@ public interface ConsoleClient extends AutoCloseable {
         public enum Cause {
             NO_RESPONSE,
             NOT_SIGNED_IN,
+            /** The server has refused what the user typed. */
+            INVALID_INPUT,
             /** The response is an error, or invalid. */
             ERROR
         }

@@ -1,72 +1,82 @@
 package org.corelink.host.terminal;
 
 import java.time.DateTimeException;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.SequencedMap;
 import org.corelink.feature.terminal.StyledLine;
+import org.corelink.feature.terminal.TextTable;
+import org.corelink.feature.terminal.TextTable.Entry;
+import org.corelink.feature.terminal.TextTable.Field;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
-import org.corelink.search.fit.ModelRoom;
+import org.corelink.local.ClientTerminal;
+import org.corelink.local.TerminalTime;
+import org.corelink.search.fit.FitAnswer;
 import org.corelink.search.fit.ModelSize;
 import org.corelink.search.fit.RoomReport;
+import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
 
-/** The output of {@code corelink fits}: one estimate, and the nodes with room for it. */
-public record RoomList(ModelSize size, RoomReport report) {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
+/** The output of {@code corelink fits}: the answer, the nodes with room, and the estimate. */
+public record RoomList(FitAnswer answer, ClientTerminal terminal, Instant now) {
 
-    /** Asks the server where a model of this size fits. */
-    public static RoomList request(ClusterSource source, ModelSize size, boolean includeShared)
+    /** Asks the server where so much memory is available. */
+    public static RoomReport request(ClusterSource source, long mib, boolean includeShared, boolean includeOwn)
             throws ConsoleException, InterruptedException {
-        String mib = Long.toString(Math.min(size.mib(), Integer.MAX_VALUE));
+        SequencedMap<String, String> query =
+                new LinkedHashMap<>(Map.of("mib", Long.toString(Math.min(mib, Integer.MAX_VALUE))));
+        if (includeShared) {
+            query.put("shared", "true");
+        }
+        if (includeOwn) {
+            query.put("own", "true");
+        }
         try {
-            RoomReport report = RoomReport.read(fetch(source, mib, includeShared));
-            return new RoomList(
-                    size,
-                    new RoomReport(
-                            report.rooms().stream()
-                                    .filter(room -> includeShared || !room.isShared())
-                                    .toList(),
-                            report.reasons()));
+            RoomReport report = RoomReport.read(fetch(source, query));
+            return new RoomReport(
+                    report.rooms().stream()
+                            .filter(room -> includeShared || !room.isShared())
+                            .toList(),
+                    report.reasons());
         } catch (IllegalArgumentException | DateTimeException e) {
             throw ClusterSource.invalid(e);
         }
     }
 
-    /** A server that wasn't restarted after an upgrade rejects the parameter {@code shared}, and may list shared GPUs without it. */
-    private static JsonObject fetch(ClusterSource source, String mib, boolean includeShared)
+    /** A server that wasn't restarted after an upgrade rejects the newer parameters, and may list shared GPUs without them. */
+    private static JsonObject fetch(ClusterSource source, SequencedMap<String, String> query)
             throws ConsoleException, InterruptedException {
         try {
-            return source.object(
-                    "/api/v1/models/room", includeShared ? Map.of("mib", mib, "shared", "true") : Map.of("mib", mib));
+            return source.object("/api/v1/models/room", query);
         } catch (ConsoleException e) {
-            if (!includeShared || e.kind() == ConsoleException.Cause.NO_RESPONSE) {
+            if (query.size() == 1 || e.kind() == ConsoleException.Cause.NO_RESPONSE) {
                 throw e;
             }
-            return fetch(source, mib, false);
+            query.pollLastEntry();
+            return fetch(source, query);
         }
     }
 
     /** The notes of {@link #roomLines} as separate lines. */
     public List<String> noteLines() {
-        return report.rooms().stream()
+        return answer.report().rooms().stream()
                 .filter(room -> !room.notes().isEmpty())
-                .map(room -> place(room) + ": " + room.notes())
+                .map(room -> StyledLine.printable(room.place() + ": " + room.notes()))
                 .toList();
     }
 
     public boolean fits() {
-        return !report.rooms().isEmpty();
+        return !answer.report().rooms().isEmpty();
     }
 
     /** The summary, the assumptions as a table, and the warnings. */
     public List<String> estimateLines() {
+        ModelSize size = answer.size();
         List<String> lines = new ArrayList<>(List.of(size.summary()));
         for (ModelSize.Assumption each : size.assumptions()) {
             lines.add(String.format(
@@ -77,46 +87,54 @@ public record RoomList(ModelSize size, RoomReport report) {
                     each.source().describe()));
         }
         size.warnings().forEach(warning -> lines.add("Note: " + warning));
+        lines.add("Note: " + size.setting());
         return printable(lines);
     }
 
     /** A line for each node. */
     public List<String> roomLines(boolean withNotes) {
-        int width = report.rooms().stream()
-                .mapToInt(room -> place(room).length())
-                .max()
-                .orElse(0);
-        return report.rooms().stream()
-                .map(room -> place(room)
-                        + " ".repeat(width - place(room).length() + 2)
-                        + (room.from() == null
-                                ? "now"
-                                : "from " + TIME.format(room.from()) + ", when a reservation expires")
-                        + (!withNotes || room.notes().isEmpty() ? "" : "; " + room.notes()))
+        TerminalTime time = new TerminalTime(now, terminal.zone());
+        List<Entry> rooms = answer.report().rooms().stream()
+                .map(room -> new Entry(
+                        List.of(room.place()),
+                        List.of(),
+                        (room.from() == null
+                                        ? "now"
+                                        : "from " + time.format(room.from()) + ", when a reservation expires")
+                                + (!withNotes || room.notes().isEmpty() ? "" : "; " + room.notes()),
+                        List.of()))
                 .toList();
+        return TextTable.of(terminal).lines(List.of(new Field("", false, TextTable.WHOLE)), rooms);
     }
 
-    /** Why it fits nowhere. */
-    public List<String> reasonLines() {
-        List<String> lines = new ArrayList<>(List.of(RoomReport.NOWHERE));
-        lines.addAll(report.reasons());
+    /** The answer, and why if that is no. */
+    public List<String> answerLines() {
+        List<String> lines = new ArrayList<>(List.of(answer.headline()));
+        lines.addAll(answer.verdict() == FitAnswer.Verdict.NO ? answer.report().reasons() : List.of());
         return printable(lines);
     }
 
-    /** One line, for another reading of an ambiguous name. */
-    public String alternativeLine() {
-        return StyledLine.printable(size.summaryAsAlternative() + " " + report.brief());
+    /** A line for each other reading of an ambiguous name. */
+    public List<String> alternativeLines() {
+        return printable(
+                answer.alternatives().stream().map(FitAnswer::asAlternative).toList());
     }
 
-    public String json(List<RoomList> alternatives) {
+    public String json() {
         return JsonFields.toText(json -> {
-            write(json);
-            json.objects("alternatives", alternatives, (fields, each) -> each.write(fields));
+            write(json, answer);
+            json.objects("alternatives", answer.alternatives(), RoomList::write);
         });
     }
 
-    private void write(JsonFields json) {
-        json.number("neededMiB", (Long) size.mib())
+    private static void write(JsonFields json, FitAnswer answer) {
+        ModelSize size = answer.size();
+        RoomReport report = answer.report();
+        json.text("verdict", EnumWords.of(answer.verdict()))
+                .text("answer", answer.headline())
+                .number("neededMiB", (Long) size.mib())
+                .number("leastMiB", (Long) size.leastMib())
+                .number("mostMiB", (Long) size.mostMib())
                 .number("contextTokens", (Long) size.context().tokens())
                 .objects("rooms", report.rooms(), (fields, room) -> room.write(fields))
                 .texts("reasons", report.reasons())
@@ -131,12 +149,8 @@ public record RoomList(ModelSize size, RoomReport report) {
                                 .text("value", each.value())
                                 .flag("guessed", !each.source().isRead())
                                 .text("source", each.source().detail()))
-                .texts("warnings", size.warnings());
-    }
-
-    private static String place(ModelRoom room) {
-        return StyledLine.printable(room.host()) + " GPU "
-                + room.gpus().stream().map(String::valueOf).collect(Collectors.joining(", "));
+                .texts("warnings", size.warnings())
+                .text("setting", size.setting());
     }
 
     private static List<String> printable(List<String> lines) {

@@ -1,8 +1,10 @@
 package org.corelink.host.terminal;
 
+import java.time.ZoneId;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.corelink.host.machine.Finding.Severity;
+import org.corelink.local.ClientTerminal;
 
 /** The input and output of a command. All lines are without a line feed. Any thread. */
 public interface Terminal {
@@ -19,6 +21,11 @@ public interface Terminal {
     OptionalInt width();
 
     boolean isColoured();
+
+    /** What the server's tables need to know of it. */
+    default ClientTerminal output() {
+        return new ClientTerminal(width(), isColoured(), ZoneId.systemDefault().getRules());
+    }
 
     /** Asks the user for a secret, which is not displayed. Without a terminal, reads the first line of the input. */
     Optional<String> secret(String question);

@@ -214,7 +214,8 @@ class AvailabilityAgreementTest {
         }
 
         void checkCommands() {
-            assertThat(RoomSearch.rooms(cluster(view), 1_000, true).stream().filter(room -> room.from() == null))
+            assertThat(RoomSearch.rooms(cluster(view), 1_000, true, null).stream()
+                            .filter(room -> room.from() == null))
                     .as("--fits, " + name)
                     .hasSize(Math.min(1, withRoom().size()))
                     .allSatisfy(room -> assertThat(room.gpus()).isSubsetOf(withRoom()))
@@ -248,7 +249,7 @@ class AvailabilityAgreementTest {
                 assertThat(rows(offline, row -> row.is(State.UNKNOWN))).as(name).hasSameSizeAs(facts);
                 assertThat(search(offline, "free")).as(name).isEmpty();
                 assertThat(metric(offline, "corelink_gpu_free")).as(name).isEmpty();
-                assertThat(RoomSearch.rooms(cluster(offline), 1_000, true))
+                assertThat(RoomSearch.rooms(cluster(offline), 1_000, true, null))
                         .as(name)
                         .isEmpty();
             }

@@ -50,8 +50,9 @@ class FitsTest {
                 .contains(
                         "with a context of 32,768 tokens",
                         "ws5 GPU 0, 1  now",
-                        "gpu12 GPU 3   from 2026-12-24 18:00 UTC, when a reservation expires");
-        assertThat(console.asked.getLast()).matches("/api/v1/models/room \\{mib=5[0-9]{4}\\} by .*");
+                        "gpu12 GPU 3   from ",
+                        ", when a reservation expires");
+        assertThat(console.asked).anyMatch(asked -> asked.matches("/api/v1/models/room \\{mib=5[0-9]{4}\\} by .*"));
     }
 
     @Test
@@ -65,7 +66,10 @@ class FitsTest {
     void theServersReasonsAndTheAssumptionsArePrinted() {
         console.answer("/api/v1/models/room", 200, "{\"rooms\":[],\"reasons\":[\"ws1 is offline.\\u001b\"]}");
         assertThat(run("fits", "mixtral", "8x7b")).isEqualTo(ExitCode.FAILED);
-        assertThat(terminal.allProblems()).contains("ws1 is offline.?").doesNotContain("smaller quantization");
+        assertThat(terminal.allResults())
+                .startsWith("It doesn't fit on any node")
+                .contains("ws1 is offline.?", "OLLAMA_CONTEXT_LENGTH=8192", "--max-model-len 8192")
+                .doesNotContain("smaller quantization");
         assertThat(terminal.allResults())
                 .contains(
                         "Parameters  46.7 billion (guessed: the name looks like Mixtral 8x7B)",

@@ -13,6 +13,7 @@ import org.corelink.console.Console;
 import org.corelink.gossip.NodeId;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.search.fit.ContextLength;
+import org.corelink.search.fit.FitAnswer;
 import org.corelink.search.fit.ModelName;
 import org.corelink.search.fit.ModelRoom;
 import org.corelink.search.fit.ModelSize;
@@ -28,23 +29,21 @@ public class FitPage {
 
     private final String model;
     private final String context;
-    private final ClusterView view;
-    private final List<ModelSize> sizes;
-    private final RoomReport report;
+    private final @Nullable FitAnswer answer;
 
     @Inject
-    public FitPage(Console console, HttpServletRequest request) {
+    public FitPage(Console console, HttpServletRequest request) throws InterruptedException {
         model = parameter(request, "fit");
         context = parameter(request, "context");
-        view = console.view();
-        sizes = contextLength()
+        ClusterView view = console.view();
+        List<ModelSize> sizes = contextLength()
                 .map(length -> ModelName.estimate(model).stream()
                         .map(size -> size.with(length))
                         .toList())
                 .orElse(List.of());
-        report = sizes.isEmpty()
-                ? new RoomReport(List.of(), List.of())
-                : RoomReport.of(view, sizes.getFirst().mib(), true);
+        answer = sizes.isEmpty()
+                ? null
+                : FitAnswer.of(sizes, mib -> RoomReport.of(view, mib, true, request.getRemoteUser()));
     }
 
     private static String parameter(HttpServletRequest request, String name) {
@@ -77,34 +76,17 @@ public class FitPage {
     }
 
     /** Null if there is no estimate. */
-    public @Nullable ModelSize getSize() {
-        return sizes.isEmpty() ? null : sizes.getFirst();
+    public @Nullable FitAnswer getAnswer() {
+        return answer;
     }
 
     public List<ModelRoom> getRooms() {
-        return report.rooms().stream().limit(MAX_ROWS).toList();
+        return rooms().stream().limit(MAX_ROWS).toList();
     }
 
     /** The number of nodes with room that aren't listed. */
     public int getMore() {
-        return Math.max(0, report.rooms().size() - MAX_ROWS);
-    }
-
-    public String getNowhere() {
-        return RoomReport.NOWHERE;
-    }
-
-    public List<String> getReasons() {
-        return report.reasons();
-    }
-
-    /** A line for each other reading of the name. */
-    public List<String> getAlternatives() {
-        return sizes.stream()
-                .skip(1)
-                .map(size -> size.summaryAsAlternative() + " "
-                        + RoomReport.of(view, size.mib(), true).brief())
-                .toList();
+        return Math.max(0, rooms().size() - MAX_ROWS);
     }
 
     public String address(ModelRoom room) {
@@ -118,5 +100,9 @@ public class FitPage {
     /** When the reservations end; empty if there is room now. */
     public String from(ModelRoom room) {
         return room.from() == null ? "" : Quantity.time(room.from());
+    }
+
+    private List<ModelRoom> rooms() {
+        return answer == null ? List.of() : answer.report().rooms();
     }
 }

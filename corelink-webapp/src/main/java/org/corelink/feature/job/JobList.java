@@ -3,16 +3,18 @@ package org.corelink.feature.job;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.feature.job.JobEntry.State;
+import org.corelink.gossip.NodeId;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.search.JobQuery;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,12 +63,18 @@ public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> u
         return time == null || entry.state().group() == State.RESERVED ? Instant.MIN : time;
     }
 
-    /** The matching entries, with the reader's own first. */
-    public JobList select(Predicate<JobEntry> filter, @Nullable String reader) {
+    /**
+     * The entries that match a search, with the reader's own first.
+     *
+     * @throws IllegalArgumentException with a message for people, without a final period
+     */
+    public JobList search(String search, @Nullable String reader, ClusterView view) {
+        Map<NodeId, NodeView> nodes = view.byId();
+        List<JobEntry> found =
+                JobQuery.parse(search, view, reader).select(entries, entry -> new ListedJob(entry, nodes, time));
         return new JobList(
                 time,
-                entries.stream()
-                        .filter(filter)
+                found.stream()
                         .sorted(Comparator.comparing(entry -> !entry.isOf(reader)))
                         .toList(),
                 unlisted,

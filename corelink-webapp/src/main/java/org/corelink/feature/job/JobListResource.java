@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 import org.corelink.api.ApiResponse;
 import org.corelink.api.Route;
 import org.corelink.api.Route.Call;
 import org.corelink.api.Snapshot;
 import org.corelink.files.WorkQueue;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.search.JobQuery;
 import org.corelink.shared.Impure;
 
 /** {@code /api/v1/jobs}: what the Jobs tab lists. */
@@ -31,13 +31,15 @@ public final class JobListResource {
 
     private ApiResponse jobs(Call call) {
         String reader = call.request().user();
-        Predicate<JobEntry> filter =
-                Call.read(() -> JobSearch.parse(call.parameter("q").orElse(""), reader));
+        String search = call.parameter("q").orElse("");
+        var _ = Call.read(() -> JobQuery.parse(search));
         JobPeriod period = Call.read(() -> JobPeriod.of(call.parameter("period").orElse(JobPeriod.HOUR.key()))
                 .orElseThrow(() -> new IllegalArgumentException("period must be 1h, 24h, 7d or 30d")));
         Snapshot snapshot = call.snapshot();
-        WorkQueue.Work<byte[]> list = () -> JobListJson.write(
-                JobList.of(tracker, period, snapshot.view(), snapshot.time()).select(filter, reader), snapshot.view());
+        WorkQueue.Work<byte[]> list = () -> {
+            JobList all = JobList.of(tracker, period, snapshot.view(), snapshot.time());
+            return JobListJson.write(Call.read(() -> all.search(search, reader, snapshot.view())), snapshot.view());
+        };
         try {
             return call.answer(
                     period == JobPeriod.HOUR

@@ -3,8 +3,10 @@ package org.corelink.feature.job;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.corelink.search.SearchedJob;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,9 +55,9 @@ record JobOrder(String column, boolean isDescending) {
             case "user" -> by(entry -> entry.user().toLowerCase(Locale.ROOT));
             case "name" -> by(entry -> entry.name().toLowerCase(Locale.ROOT));
             case "node" -> by(JobEntry::placeText);
-            case "waited" -> by(entry -> entry.waited(now));
-            case "runtime" -> by(entry -> entry.queue() == null ? entry.runtime(now) : null);
-            default -> by(entry -> JobSearch.number(entry, column));
+            default ->
+                by(entry -> new ListedJob(entry, Map.of(), now)
+                        .measure(SearchedJob.Measure.valueOf(column.toUpperCase(Locale.ROOT))));
         };
     }
 

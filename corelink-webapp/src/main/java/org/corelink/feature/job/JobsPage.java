@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -68,7 +67,7 @@ public class JobsPage {
                 period == JobPeriod.HOUR
                         ? all
                         : JobList.of(console.get(JobTracker.class), JobPeriod.HOUR, view, all.time()));
-        found = all.select(filter(), request.getRemoteUser());
+        found = search();
         state = TABS.stream()
                 .map(State::key)
                 .filter(parameter("state")::equals)
@@ -93,12 +92,12 @@ public class JobsPage {
         return Objects.requireNonNullElse(request.getParameter(name), "");
     }
 
-    private Predicate<JobEntry> filter() {
+    private JobList search() {
         try {
-            return JobSearch.parse(parameter("q"), request.getRemoteUser());
+            return all.search(parameter("q"), request.getRemoteUser(), view);
         } catch (IllegalArgumentException e) {
-            fault = e.getMessage() + ".";
-            return _ -> false;
+            fault = e.getMessage().replaceFirst("(?<![.?])$", ".");
+            return new JobList(all.time(), List.of(), all.unlisted(), period);
         }
     }
 

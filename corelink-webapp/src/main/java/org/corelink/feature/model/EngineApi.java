@@ -91,8 +91,8 @@ final class EngineApi {
         return command.engine() == Engine.LLAMA_CPP && !command.isComplete() && !command.has("--api-prefix");
     }
 
-    /** The name under which llama-swap offers the server on a port. Older versions don't list ports, so it must be the only one. */
-    static Optional<String> swappedModel(Requests swap, int port) throws InterruptedException {
+    /** The name under which llama-swap offers the server on a port. Older versions don't list ports, so it must be their only child. */
+    static Optional<String> swappedModel(Requests swap, int port, boolean isChild) throws InterruptedException {
         Optional<String> body = body(swap.get("/running"));
         try {
             List<JsonObject> running = body.map(text -> JsonObject.read(text).list("running", JsonObject.class))
@@ -100,7 +100,7 @@ final class EngineApi {
             return running.stream()
                     .filter(model -> model.text("proxy")
                             .map(url -> (url + "/").contains(":" + port + "/"))
-                            .orElse(running.size() == 1))
+                            .orElse(isChild && running.size() == 1))
                     .findFirst()
                     .flatMap(model -> model.text("model"));
         } catch (IllegalArgumentException e) {

@@ -35,6 +35,11 @@ final class LocalModelHost implements ModelHost {
     }
 
     @Override
+    public List<ModelServer> swapRouters() throws InterruptedException {
+        return search.swapRouters();
+    }
+
+    @Override
     public String modelFile(long pid) {
         return new EngineCommand(Engine.OTHER, LinuxProcess.of(pid).arguments())
                 .option("--model")

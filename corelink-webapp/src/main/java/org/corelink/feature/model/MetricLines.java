@@ -20,7 +20,7 @@ record MetricLines(List<Sample> samples) {
     private static final Pattern ESCAPE = Pattern.compile("\\\\([\\\\\"n])");
 
     /** Distinguishes processes that report the same requests. */
-    private static final List<String> RANKS = List.of("tp_rank", "pp_rank");
+    private static final List<String> RANKS = List.of("tp_rank", "pp_rank", "moe_ep_rank");
 
     /** SGLang repeats the requests of each priority besides their sum, whose label is empty. */
     private static final String PRIORITY = "priority";

@@ -28,6 +28,9 @@ interface ModelHost {
     /** The server behind a process; empty for other programs. */
     Optional<ModelServer> find(long pid) throws InterruptedException;
 
+    /** The instances of llama-swap on this node. */
+    List<ModelServer> swapRouters() throws InterruptedException;
+
     /** The name of the model file on the command line of a process; empty if it has none. */
     String modelFile(long pid);
 

@@ -78,7 +78,7 @@ public record ModelLine(
         if (onGpus == null || cpuPercent == PERCENT) {
             return "";
         }
-        return RoomSearch.rooms(view, (long) onGpus * PERCENT / (PERCENT - cpuPercent), false).stream()
+        return RoomSearch.rooms(view, (long) onGpus * PERCENT / (PERCENT - cpuPercent), false, null).stream()
                 .filter(room ->
                         room.from() == null && !room.node().equals(own.id().value()))
                 .findFirst()

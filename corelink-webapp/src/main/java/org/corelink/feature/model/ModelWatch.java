@@ -158,10 +158,28 @@ final class ModelWatch {
                 && !found.server.get().process().isThere();
         if (found == null || hasEnded || found.isOutdated(nanos)) {
             Optional<ModelServer> server = host.find(pid);
+            if (server.isPresent()
+                    && server.get().router().isEmpty()
+                    && server.get().socket().isPresent()) {
+                server = Optional.of(withSwap(server.get(), nanos));
+            }
             found = new Found(server, server.isPresent() ? host.modelFile(pid) : "", nanos);
             known.put(pid, found);
         }
         return found;
+    }
+
+    /** A server that llama-swap starts in a container isn't its descendant. Only the port tells that they belong together. */
+    private ModelServer withSwap(ModelServer server, long nanos) throws InterruptedException {
+        int port = server.socket().orElseThrow().getPort();
+        for (ModelServer swap : host.swapRouters()) {
+            Endpoint endpoint = log(swap).endpoint();
+            if (EngineApi.swappedModel(path -> endpoint.get(path, nanos), port, false)
+                    .isPresent()) {
+                return new ModelServer(server.process(), server.command(), server.socket(), Optional.of(swap));
+            }
+        }
+        return server;
     }
 
     /** The processor time of a process since the last look; 0 for one that is new or has exited. */

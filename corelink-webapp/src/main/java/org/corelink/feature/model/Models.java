@@ -71,10 +71,12 @@ public final class Models implements Feature {
                         call -> call.answer(RoomReport.of(
                                         call.snapshot().view(),
                                         call.number("mib", 0, Integer.MAX_VALUE, 0),
-                                        call.flag("shared"))
+                                        call.flag("shared"),
+                                        call.flag("own") ? call.request().user() : null)
                                 .toJson()),
                         "mib",
-                        "shared"),
+                        "shared",
+                        "own"),
                 Route.of(
                         "/api/v1/models/metrics",
                         Stream.of(MetricsText.values())

@@ -117,7 +117,7 @@ final class ServerLog {
         if (swappedName.isEmpty()) {
             int port =
                     endpoint.server().socket().map(InetSocketAddress::getPort).orElse(0);
-            swappedName = EngineApi.swappedModel(path -> swap.endpoint.get(path, nanos), port);
+            swappedName = EngineApi.swappedModel(path -> swap.endpoint.get(path, nanos), port, true);
         }
         return swappedName;
     }

@@ -3,6 +3,7 @@ package org.corelink.feature.model;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +58,19 @@ final class ServerSearch {
                 servers.getLast().command.engine() == Engine.LLAMA_CPP ? servers.getFirst() : servers.getLast();
         return server(
                 main, main.equals(chain.getLast()) ? Optional.empty() : server(chain.getLast(), Optional.empty()));
+    }
+
+    /** The instances of llama-swap on this node. */
+    List<ModelServer> swapRouters() throws InterruptedException {
+        List<ModelServer> routers = new ArrayList<>();
+        for (LinuxProcess process : new ProcessTable(proc).scan()) {
+            Optional<EngineCommand> command =
+                    EngineCommand.of(process.arguments()).filter(found -> found.engine() == Engine.LLAMA_SWAP);
+            if (command.isPresent()) {
+                server(new Candidate(process, command.get()), Optional.empty()).ifPresent(routers::add);
+            }
+        }
+        return routers;
     }
 
     private static Optional<ModelServer> withoutServer(RayWorker worker) {

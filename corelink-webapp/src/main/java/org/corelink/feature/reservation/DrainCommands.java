@@ -1,8 +1,10 @@
 package org.corelink.feature.reservation;
 
-import static org.corelink.feature.reservation.CommandArguments.JSON;
-import static org.corelink.feature.reservation.CommandArguments.NODE;
-import static org.corelink.feature.reservation.CommandArguments.usage;
+import static org.corelink.feature.reservation.ReservationSyntax.DRAIN;
+import static org.corelink.feature.reservation.ReservationSyntax.NODE;
+import static org.corelink.feature.reservation.ReservationSyntax.UNDRAIN;
+import static org.corelink.local.CommandException.usage;
+import static org.corelink.local.CommandSyntax.JSON;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -10,7 +12,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.corelink.auth.AuditLog;
@@ -20,12 +21,15 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.files.FileErrors;
 import org.corelink.files.TypedDuration;
-import org.corelink.files.TypedTime;
+import org.corelink.files.TypedEnd;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.local.Caller;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
 import org.corelink.local.LocalCommand;
 import org.corelink.local.LocalReply;
 import org.corelink.local.LocalRequest;
+import org.corelink.local.TerminalTime;
 import org.corelink.node.label.Label;
 import org.corelink.node.label.LabelWatch;
 import org.corelink.node.label.Maintenance;
@@ -36,37 +40,26 @@ import org.corelink.shared.JsonFields;
 /** Serves {@code corelink drain} and {@code undrain}, which start and end maintenance on this node. */
 @Impure
 record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog audit) {
-    private static final String DRAIN = "drain";
-    private static final String UNDRAIN = "undrain";
-    private static final String FOR = "--for";
-    private static final String UNTIL = "--until";
-    private static final Duration LONGEST = Duration.ofDays(366);
+
     private static final Duration POLL = Duration.ofMillis(20);
     private static final int MAX_POLLS = 250;
 
     List<LocalCommand> commands() {
-        return List.of(
-                LocalCommand.forViewers(DRAIN, request -> run(DRAIN, Set.of(FOR, UNTIL, NODE), request)),
-                LocalCommand.forViewers(UNDRAIN, request -> run(UNDRAIN, Set.of(NODE), request)));
+        return Stream.of(DRAIN, UNDRAIN)
+                .map(syntax ->
+                        LocalCommand.forViewers(syntax, (request, arguments) -> run(syntax.verb(), request, arguments)))
+                .toList();
     }
 
-    private LocalReply run(String verb, Set<String> options, LocalRequest request) throws InterruptedException {
+    private LocalReply run(String verb, LocalRequest request, CommandArguments arguments)
+            throws CommandException, InterruptedException {
         TerminalTime time = new TerminalTime(Instant.now(), request.terminal().zone());
-        try {
-            Optional<CommandArguments> arguments =
-                    CommandArguments.parse(request.arguments(), Set.of(JSON), options, Set.of(FOR, UNTIL));
-            if (arguments.isEmpty()) {
-                return LocalReply.notUnderstood();
-            }
-            requireThisNode(verb, arguments.get());
-            String value = verb.equals(DRAIN) ? end(arguments.get(), time) : "";
-            requireAdmin(verb, request.caller());
-            boolean wasDrained = Maintenance.of(labels.labels(), time.now()).isPresent();
-            NodeView node = wasDrained || !value.isEmpty() ? change(verb, value, request.caller()) : self();
-            return LocalReply.ok(arguments.get().has(JSON) ? json(node, time) : text(node, wasDrained, time));
-        } catch (CommandException e) {
-            return LocalReply.failure(e.code(), String.valueOf(e.getMessage()));
-        }
+        requireThisNode(verb, arguments);
+        String value = verb.equals(DRAIN.verb()) ? end(arguments, time) : "";
+        requireAdmin(verb, request.caller());
+        boolean wasDrained = Maintenance.of(labels.labels(), time.now()).isPresent();
+        NodeView node = wasDrained || !value.isEmpty() ? change(verb, value, request.caller()) : self();
+        return LocalReply.ok(arguments.has(JSON) ? json(node, time) : text(node, wasDrained, time));
     }
 
     private NodeView self() throws CommandException {
@@ -77,12 +70,11 @@ record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog aud
     }
 
     private void requireThisNode(String verb, CommandArguments arguments) throws CommandException {
-        List<String> names = Stream.concat(arguments.get(NODE).stream(), arguments.words().stream())
-                .toList();
+        List<String> names = arguments.wordsWith(NODE);
         if (names.size() > 1
                 || names.stream().anyMatch(name -> TypedDuration.parse(name).isPresent())) {
             throw usage("Unexpected argument \"" + names.getLast() + "\". Example: corelink " + verb
-                    + (verb.equals(DRAIN) ? " --for 4h" : ""));
+                    + (verb.equals(DRAIN.verb()) ? " --for 4h" : ""));
         }
         NodeView node = names.isEmpty() ? self() : NodeNames.find(view.get(), names.getFirst());
         if (!node.self()) {
@@ -103,26 +95,16 @@ record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog aud
 
     /** The value for the label. */
     private static String end(CommandArguments arguments, TerminalTime time) throws CommandException {
-        if (arguments.has(FOR) && arguments.has(UNTIL)) {
-            throw usage("Use either --for or --until.");
+        try {
+            return ReservationSyntax.end(arguments)
+                    .map(typed ->
+                            typed.getKey().read(typed.getValue(), time.now(), time.zone(), TypedEnd.Limit.MAINTENANCE))
+                    // The label has whole minutes.
+                    .map(end -> end.from(time.now()).plusSeconds(59).toString())
+                    .orElse(MaintenanceTime.ON);
+        } catch (IllegalArgumentException e) {
+            throw usage(e.getMessage() + ".");
         }
-        if (!arguments.has(FOR) && !arguments.has(UNTIL)) {
-            return MaintenanceTime.ON;
-        }
-        String typed = arguments.get(FOR).or(() -> arguments.get(UNTIL)).orElseThrow();
-        List<Instant> ends = arguments.has(FOR)
-                ? TypedDuration.parse(typed).map(time.now()::plus).stream().toList()
-                : TypedTime.read(typed, time.now(), time.zone());
-        if (ends.size() != 1) {
-            throw usage("\"" + typed + (ends.isEmpty() ? "\" isn't valid." : "\" is ambiguous.")
-                    + " Use a form such as --for 4h, --for 2 days, --until 18:00 or --until 2026-12-20 18:00.");
-        }
-        Duration left = Duration.between(time.now(), ends.getFirst());
-        if (!left.isPositive() || left.compareTo(LONGEST) > 0) {
-            throw usage("Maintenance must end in the future, and within a year. For no end, leave out the option.");
-        }
-        // The label has whole minutes.
-        return ends.getFirst().plusSeconds(59).toString();
     }
 
     private NodeView change(String verb, String value, Caller caller) throws CommandException, InterruptedException {

@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
 import org.corelink.gpu.Gpu;
+import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.PrintableText;
 

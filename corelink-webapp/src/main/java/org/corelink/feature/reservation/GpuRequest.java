@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.corelink.files.PeriodEnd;
 import org.corelink.gpu.Gpu;
 import org.corelink.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
@@ -26,14 +27,13 @@ public record GpuRequest(
         String program,
         int count,
         GpuChoice choice,
-        @Nullable ReservationEnd end,
+        @Nullable PeriodEnd end,
         Duration since) {
     /** The lease of these GPUs from now on. */
     Lease on(List<Gpu> gpus, Moment now) {
-        Duration last = end instanceof ReservationEnd.After(Duration length)
-                ? now.uptime().plus(length)
-                : null;
-        Instant until = end instanceof ReservationEnd.At(Instant time) ? time.truncatedTo(ChronoUnit.SECONDS) : null;
+        Duration last =
+                end instanceof PeriodEnd.After(Duration length) ? now.uptime().plus(length) : null;
+        Instant until = end instanceof PeriodEnd.At(Instant time) ? time.truncatedTo(ChronoUnit.SECONDS) : null;
         List<Integer> indexes = gpus.stream().map(Gpu::index).distinct().toList();
         return new Lease(
                 process,

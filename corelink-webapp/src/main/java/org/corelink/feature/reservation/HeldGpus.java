@@ -8,6 +8,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.files.ShellWord;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
+import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.JsonFields;
 import org.jspecify.annotations.Nullable;

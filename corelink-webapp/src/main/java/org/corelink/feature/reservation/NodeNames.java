@@ -6,6 +6,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.files.KnownWords;
 import org.corelink.files.ShellWord;
+import org.corelink.local.CommandException;
 
 /** Nodes in commands that people type or paste. */
 final class NodeNames {
@@ -25,7 +26,7 @@ final class NodeNames {
                         .toList()
                 : exact;
         if (found.isEmpty()) {
-            throw CommandArguments.usage("Unknown node \"" + asked + "\". "
+            throw CommandException.usage("Unknown node \"" + asked + "\". "
                     + KnownWords.nearest(
                                     asked,
                                     view.nodes().stream().map(NodeView::name).toList())
@@ -33,7 +34,7 @@ final class NodeNames {
                             .orElse("To list the nodes: corelink nodes"));
         }
         if (found.size() > 1) {
-            throw CommandArguments.usage("\"" + asked + "\" matches several nodes. Use one of these IDs: "
+            throw CommandException.usage("\"" + asked + "\" matches several nodes. Use one of these IDs: "
                     + found.stream().map(node -> node.id().value()).collect(Collectors.joining(", ")));
         }
         return found.getFirst();

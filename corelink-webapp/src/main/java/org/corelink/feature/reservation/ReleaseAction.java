@@ -1,10 +1,10 @@
 package org.corelink.feature.reservation;
 
-import static org.corelink.feature.reservation.CommandArguments.FROM;
-import static org.corelink.feature.reservation.CommandArguments.GPU;
-import static org.corelink.feature.reservation.CommandArguments.JSON;
-import static org.corelink.feature.reservation.CommandArguments.NODE;
-import static org.corelink.feature.reservation.CommandArguments.usage;
+import static org.corelink.feature.reservation.ReservationSyntax.ALL;
+import static org.corelink.feature.reservation.ReservationSyntax.FROM;
+import static org.corelink.feature.reservation.ReservationSyntax.NODE;
+import static org.corelink.local.CommandException.usage;
+import static org.corelink.local.CommandSyntax.JSON;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,29 +12,30 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.feature.reservation.ReservationControl.Result;
 import org.corelink.files.TypedTime;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
 import org.corelink.local.LocalReply;
 import org.corelink.local.LocalRequest;
+import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.shared.JsonFields;
 
 /** One call of {@code corelink release}. Other users' reservations are only released if their GPUs are named. */
 record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArguments arguments, TerminalTime time) {
-    private static final String ALL = "--all";
 
-    static LocalReply run(ReservationDesk desk, LocalRequest request, Instant now)
+    static LocalReply run(ReservationDesk desk, LocalRequest request, CommandArguments arguments, Instant now)
             throws CommandException, InterruptedException {
-        Optional<CommandArguments> arguments =
-                CommandArguments.parse(request.arguments(), Set.of(JSON, ALL), Set.of(NODE, GPU, FROM), Set.of(FROM));
-        TerminalTime time = new TerminalTime(now, request.terminal().zone());
-        return arguments.isEmpty()
-                ? LocalReply.notUnderstood()
-                : new ReleaseAction(desk, request, arguments.get(), time).release();
+        return new ReleaseAction(
+                        desk,
+                        request,
+                        arguments,
+                        new TerminalTime(now, request.terminal().zone()))
+                .release();
     }
 
     private String user() {
@@ -43,8 +44,7 @@ record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArgument
 
     private LocalReply release() throws CommandException, InterruptedException {
         Optional<NodeView> node = node();
-        List<Integer> gpus =
-                arguments.has(GPU) ? CommandArguments.indexes(arguments.get(GPU).orElseThrow()) : List.of();
+        List<Integer> gpus = ReservationSyntax.gpus(arguments);
         List<HeldGpus> matching = matching(node.map(List::of).orElse(desk.view().nodes()), gpus);
         List<HeldGpus> own =
                 matching.stream().filter(held -> held.user().equals(user())).toList();
@@ -65,8 +65,7 @@ record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArgument
     }
 
     private Optional<NodeView> node() throws CommandException {
-        List<String> names = Stream.concat(arguments.get(NODE).stream(), arguments.words().stream())
-                .toList();
+        List<String> names = arguments.wordsWith(NODE);
         if (names.isEmpty()) {
             return Optional.empty();
         }

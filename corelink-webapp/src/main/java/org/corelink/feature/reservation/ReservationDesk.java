@@ -5,6 +5,7 @@ import java.util.function.Predicate;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.feature.reservation.ReservationControl.Result;
+import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.Reservation;
 
 /** What {@code corelink reserve} and {@code release} need from the server. */

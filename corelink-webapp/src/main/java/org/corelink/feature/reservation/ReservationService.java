@@ -25,6 +25,7 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.linux.RunningProcess;
 import org.corelink.local.LocalCommand;
+import org.corelink.local.TerminalTime;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.NodeSources.NodeSource;
 import org.corelink.node.label.RestartNotice;

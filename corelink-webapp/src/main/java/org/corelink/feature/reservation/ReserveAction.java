@@ -14,8 +14,11 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.feature.reservation.ReservationControl.Result;
 import org.corelink.gpu.Gpu;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
 import org.corelink.local.LocalReply;
 import org.corelink.local.LocalRequest;
+import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.search.Query;
 import org.corelink.search.Query.QueryResult;
@@ -44,7 +47,7 @@ final class ReserveAction {
         Query query =
                 switch (Query.parse(options.search(), view)) {
                     case QueryResult.Understood(Query understood) -> understood;
-                    case QueryResult.Misunderstood(String message, int _) -> throw CommandArguments.usage(message);
+                    case QueryResult.Misunderstood(String message, int _) -> throw CommandException.usage(message);
                 };
         picker = new GpuPicker(
                 booking(List.of(0)),
@@ -53,13 +56,12 @@ final class ReserveAction {
                 new SearchContext(nowNanos, request.caller().person()));
     }
 
-    static LocalReply run(ReservationDesk desk, LocalRequest request, Instant now, long nowNanos)
+    static LocalReply run(
+            ReservationDesk desk, LocalRequest request, CommandArguments arguments, Instant now, long nowNanos)
             throws CommandException, InterruptedException {
         TerminalTime time = new TerminalTime(now, request.terminal().zone());
-        Optional<ReserveOptions> options = ReserveOptions.parse(request.arguments(), now, time.zone());
-        return options.isEmpty()
-                ? LocalReply.notUnderstood()
-                : new ReserveAction(desk, request, options.get(), time, nowNanos).reserve();
+        return new ReserveAction(desk, request, ReserveOptions.of(arguments, now, time.zone()), time, nowNanos)
+                .reserve();
     }
 
     private LocalReply reserve() throws CommandException, InterruptedException {
@@ -94,7 +96,7 @@ final class ReserveAction {
                     options.note(),
                     time.now());
         } catch (IllegalArgumentException e) {
-            throw CommandArguments.usage(e.getMessage() + ".");
+            throw CommandException.usage(e.getMessage() + ".");
         }
     }
 
@@ -241,8 +243,8 @@ final class ReserveAction {
     private List<String> withoutNode() {
         List<String> all = request.arguments();
         return IntStream.range(0, all.size())
-                .filter(i -> !all.get(i).startsWith(CommandArguments.NODE)
-                        && (i == 0 || !all.get(i - 1).equals(CommandArguments.NODE)))
+                .filter(i -> !all.get(i).startsWith(ReservationSyntax.NODE.name())
+                        && (i == 0 || !all.get(i - 1).equals(ReservationSyntax.NODE.name())))
                 .mapToObj(all::get)
                 .toList();
     }

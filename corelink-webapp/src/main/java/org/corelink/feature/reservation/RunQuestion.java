@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRules;
 import java.util.List;
+import org.corelink.files.PeriodEnd;
+import org.corelink.files.TypedEnd;
 import org.corelink.linux.Uptime;
 import org.corelink.local.ClientTerminal;
 import org.corelink.node.reservation.Reservation;
@@ -35,7 +37,7 @@ record RunQuestion(
         long pid,
         int count,
         String search,
-        @Nullable ReservationEnd end,
+        @Nullable PeriodEnd end,
         String endText,
         boolean waits,
         boolean waitsForMaintenance,
@@ -83,7 +85,8 @@ record RunQuestion(
         String program = PrintableText.clean(text(in), Reservation.MAX_PURPOSE);
         // A command that asks again after a restart of the console means the time at which it was typed.
         Instant typed = Instant.now().minus(waited);
-        ReservationEnd read = end.isEmpty() ? null : TypedEnd.read(end, typed, zone);
+        // The value of --until comes with that word in front.
+        PeriodEnd read = end.isEmpty() ? null : TypedEnd.FOR.read(end, typed, zone, TypedEnd.Limit.RESERVATION);
         return new RunQuestion(
                 pid,
                 (int) count,
@@ -129,7 +132,7 @@ record RunQuestion(
                     .equals(program);
             if (isProgram
                     && !word.matches("(?s)[A-Za-z_]\\w*+=.*+")
-                    && !arguments.get(i - 1).matches("-n|--(?:gpus|search|for|port)")) {
+                    && !arguments.get(i - 1).matches("-n|--(?:gpus|search|for|until|port)")) {
                 return arguments.subList(i, arguments.size());
             }
         }

@@ -22,6 +22,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.exec.ProcessAccount;
 import org.corelink.feature.reservation.ReservationService.Accounts;
+import org.corelink.files.PeriodEnd;
 import org.corelink.files.ShellWord;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
@@ -33,8 +34,10 @@ import org.corelink.job.local.RunRequest;
 import org.corelink.linux.LinuxProcess;
 import org.corelink.linux.RunningProcess;
 import org.corelink.linux.Uptime;
+import org.corelink.local.CommandException;
 import org.corelink.local.LocalCommand;
 import org.corelink.local.LocalConnection;
+import org.corelink.local.TerminalTime;
 import org.corelink.node.label.Maintenance;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
@@ -304,7 +307,7 @@ final class RunService {
     }
 
     private static String endOf(RunQuestion question) {
-        return (question.end() instanceof ReservationEnd.At ? "until " : "for ") + question.endText();
+        return (question.end() instanceof PeriodEnd.At ? "until " : "for ") + question.endText();
     }
 
     /** The GPUs of a request; empty if it waits. A job that has just started is unknown until the next look at all jobs. */

@@ -39,7 +39,7 @@ final class TypedRequest {
      */
     static Booking parse(String user, String gpus, TypedPeriod period, String purpose, Instant now) {
         Instant start = period.start();
-        int minutes = period.end().minutes(start == null ? now : start);
+        int minutes = Math.min(period.end().minutes(start == null ? now : start), ReservationRequest.MOST_MINUTES + 1);
         return new Booking(parse(user, gpus, Integer.toString(minutes), purpose), start);
     }
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.cluster.Column;
+import org.corelink.cluster.GpuStatus;
 import org.corelink.cluster.Meaning.Amount;
 import org.corelink.feature.terminal.Listing.ListedRow;
 import org.corelink.gpu.Unit;

@@ -8,6 +8,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Column;
+import org.corelink.cluster.GpuStatus;
 import org.corelink.feature.terminal.Listing.ListedRow;
 import org.corelink.feature.terminal.Listing.RowAlert;
 import org.corelink.feature.terminal.StyledLine.Style;
@@ -172,10 +173,21 @@ public record ClusterTable(
             case ONLINE ->
                 tiles != null && tiles.indexOf(GpuStatus.FREE.tile()) >= 0
                         ? Style.GOOD
-                        : row.gpuStatus().map(GpuStatus::style).orElse(Style.PLAIN);
+                        : row.gpuStatus().map(ClusterTable::statusStyle).orElse(Style.PLAIN);
             case UNREACHABLE -> Style.WARNING;
             case OFFLINE -> Style.BAD;
             case SHUT_DOWN, SLEEPING -> Style.FAINT;
+        };
+    }
+
+    private static Style statusStyle(GpuStatus status) {
+        return switch (status) {
+            case FREE -> Style.GOOD;
+            case BUSY -> Style.PLAIN;
+            case HELD -> Style.WARNING;
+            case RESERVED, ALLOCATED -> Style.BAR;
+            case MAINTENANCE, UNKNOWN -> Style.FAINT;
+            case FAULT -> Style.BAD;
         };
     }
 
@@ -196,10 +208,6 @@ public record ClusterTable(
 
     /** Appends a cell and the gap after it. */
     private void append(StyledLine line, Column column, String text, int columns, Style style) {
-        String fitted = width.isPresent() ? StyledLine.cut(text, columns) : text;
-        int room = columns - StyledLine.width(fitted);
-        boolean isRight = CellText.isRightAligned(column, format);
-        line.pad(isRight ? room : 0).append(fitted, style).pad(isRight ? 0 : room);
-        line.pad(width.isPresent() ? TableLayout.gap(width.getAsInt()) : 2);
+        new TextTable(width, look.color()).cell(line, text, columns, CellText.isRightAligned(column, format), style);
     }
 }

@@ -1,17 +1,10 @@
 package org.corelink.feature.terminal;
 
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.format.DateTimeFormatter;
-import java.time.zone.ZoneRules;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
@@ -21,63 +14,49 @@ import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.job.JobList;
 import org.corelink.feature.job.UnlistedNode;
 import org.corelink.feature.terminal.StyledLine.Style;
+import org.corelink.feature.terminal.TextTable.Entry;
+import org.corelink.feature.terminal.TextTable.Field;
 import org.corelink.local.ClientTerminal;
+import org.corelink.local.TerminalTime;
+import org.corelink.search.JobQuery;
 
 /** The output of {@code corelink jobs}: a table, a summary, and the nodes whose jobs are missing. */
 public final class JobTable {
-    private static final List<String> TITLES =
-            List.of("STATE", "USER", "NAME", "NODES", "GPUS", "TIME", "UTIL", "VRAM", "CPU", "RAM");
-
-    /** The columns before this one have text. The others have numbers, and are never shortened. */
-    private static final int FIRST_NUMBER = 4;
-
     private static final int MIN_TEXT = 8;
-    private static final int MAX_TEXT = 40;
-
-    /** With less room, details read better on lines of their own. */
-    private static final int MIN_DETAILS = 48;
-
     private static final int MAX_NAMED_NODES = 8;
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
-    private static final DateTimeFormatter DAY_AND_TIME = DateTimeFormatter.ofPattern("MMM d HH:mm", Locale.ENGLISH);
+
+    private static final List<Field> FIELDS = Stream.of(
+                    Stream.of("ID", "STATE").map(title -> new Field(title, false, TextTable.WHOLE)),
+                    Stream.of("USER", "NAME", "NODES").map(title -> new Field(title, false, MIN_TEXT)),
+                    Stream.of("GPUS", "TIME", "UTIL", "VRAM", "CPU", "RAM")
+                            .map(title -> new Field(title, true, TextTable.WHOLE)))
+            .flatMap(fields -> fields)
+            .toList();
 
     private final JobList list;
     private final ClientTerminal terminal;
-    private final int width;
-    private final int gap;
-    private final int idWidth;
-    private final List<List<String>> rows;
-    private final int[] widths = new int[TITLES.size()];
-    private int columns = TITLES.size();
 
     private JobTable(JobList list, ClientTerminal terminal) {
         this.list = list;
         this.terminal = terminal;
-        width = terminal.columns().orElse(Integer.MAX_VALUE);
-        gap = TableLayout.gap(width);
-        rows = list.entries().stream().map(this::cells).toList();
-        // Scripts read piped output by its columns.
-        int longestId = list.entries().stream()
-                .mapToInt(entry -> StyledLine.width(entry.facts().shortId()))
-                .max()
-                .orElse(0);
-        idWidth = terminal.columns().isEmpty() || longestId == 0 || longestId > width / 4 ? 0 : longestId + gap;
-        Arrays.setAll(widths, this::naturalWidth);
-        fit();
     }
 
-    /** The lines to print. {@code isSearch} is whether the list is the result of one. */
-    public static List<String> lines(JobList list, boolean isSearch, ClientTerminal terminal) {
+    /** The lines to print for the result of a search, which may be empty. */
+    public static List<String> lines(JobList list, String search, ClientTerminal terminal) {
         JobTable table = new JobTable(list, terminal);
         List<String> lines = new ArrayList<>();
+        List<String> sentences = new ArrayList<>();
         if (list.entries().isEmpty()) {
-            lines.addAll(wrap(isSearch ? "No jobs match this search." : table.nothing(), table.width));
+            sentences.add(search.isEmpty() ? table.nothing() : "No jobs match this search.");
         } else {
-            table.addRows(lines);
+            lines.addAll(table.rows());
             lines.add("");
-            lines.addAll(wrap(table.summary(), table.width));
+            sentences.add(table.summary());
         }
-        table.notes().forEach(note -> lines.addAll(wrap(note, table.width)));
+        sentences.addAll(table.notes());
+        sentences.addAll(JobQuery.parse(search).conversions());
+        sentences.forEach(
+                text -> lines.addAll(TextTable.wrap(text, terminal.columns().orElse(TextTable.WHOLE))));
         return lines;
     }
 
@@ -87,8 +66,9 @@ public final class JobTable {
                 : "No jobs are visible from this node.";
     }
 
-    private List<String> cells(JobEntry entry) {
+    private Stream<String> cells(JobEntry entry) {
         Stream<String> texts = Stream.of(
+                entry.facts().shortId(),
                 entry.stateText(),
                 entry.user().isEmpty() ? Cell.UNKNOWN.text() : entry.user() + (entry.isUserGuessed() ? "?" : ""),
                 entry.name().isEmpty() ? "-" : entry.name(),
@@ -96,80 +76,26 @@ public final class JobTable {
                 entry.gpus() == null ? Cell.UNKNOWN.text() : entry.gpus().toString());
         Stream<String> numbers =
                 JobCells.compact(entry, list.time()).texts().stream().skip(1);
-        return Stream.concat(texts, numbers).map(StyledLine::printable).toList();
+        return Stream.concat(texts, numbers);
     }
 
-    private int naturalWidth(int column) {
-        int longest = rows.stream()
-                .mapToInt(row -> StyledLine.width(row.get(column)))
+    private List<String> rows() {
+        // Scripts read piped output by its columns, which had no ID.
+        int width = terminal.columns().orElse(0);
+        int longestId = list.entries().stream()
+                .mapToInt(entry -> StyledLine.width(entry.facts().shortId()))
                 .max()
                 .orElse(0);
-        return Math.clamp(longest, TITLES.get(column).length(), MAX_TEXT);
-    }
-
-    /** Shortens the widest text until the table fits, and then drops columns from the right. The state stays whole. */
-    private void fit() {
-        while (tableWidth() > width && columns > FIRST_NUMBER - 1) {
-            int widest = 1;
-            for (int column = 2; column < FIRST_NUMBER; column++) {
-                widest = widths[column] > widths[widest] ? column : widest;
-            }
-            if (widths[widest] > MIN_TEXT) {
-                widths[widest]--;
-            } else {
-                columns--;
-            }
-        }
-    }
-
-    private int tableWidth() {
-        return idWidth + Arrays.stream(widths, 0, columns).sum() + gap * (columns - 1);
-    }
-
-    private void addRows(List<String> lines) {
-        int room = width - tableWidth() - gap;
-        boolean isBeside = room >= MIN_DETAILS;
-        List<String> details = list.entries().stream()
-                .map(entry -> entry.describe(this::clock))
+        int first = longestId == 0 || longestId > width / 4 ? 1 : 0;
+        TerminalTime time = new TerminalTime(list.time(), terminal.zone());
+        List<Entry> rows = list.entries().stream()
+                .map(entry -> new Entry(
+                        cells(entry).skip(first).toList(),
+                        List.of(Style.PLAIN, style(entry)).subList(first, 2),
+                        entry.describe(time::format),
+                        List.of()))
                 .toList();
-        boolean hasDetails = isBeside && details.stream().anyMatch(text -> !text.isEmpty());
-        lines.add(
-                text(row("ID", TITLES, Style.STRONG, Style.STRONG).append(hasDetails ? "DETAILS" : "", Style.STRONG)));
-        for (int i = 0; i < rows.size(); i++) {
-            StyledLine line = row(
-                    list.entries().get(i).facts().shortId(),
-                    rows.get(i),
-                    style(list.entries().get(i)),
-                    Style.PLAIN);
-            List<String> rest = new ArrayList<>(wrap(details.get(i), isBeside ? room : width - 2));
-            lines.add(text(isBeside && !rest.isEmpty() ? line.append(rest.removeFirst(), Style.FAINT) : line));
-            for (String more : rest) {
-                StyledLine indented = new StyledLine(terminal.color()).pad(isBeside ? tableWidth() + gap : 2);
-                lines.add(text(indented.append(more, Style.FAINT)));
-            }
-        }
-    }
-
-    private StyledLine row(String id, List<String> cells, Style first, Style others) {
-        StyledLine line = new StyledLine(terminal.color());
-        if (idWidth > 0) {
-            line.append(StyledLine.printable(id), others).pad(idWidth - StyledLine.width(id));
-        }
-        IntStream.range(0, columns).forEach(column -> {
-            // In a pipe, a long text only shifts the rest of its own line.
-            String text = terminal.columns().isEmpty()
-                    ? cells.get(column)
-                    : StyledLine.cut(cells.get(column), widths[column]);
-            int padding = Math.max(0, widths[column] - StyledLine.width(text));
-            line.pad(column < FIRST_NUMBER ? 0 : padding)
-                    .append(text, column == 0 ? first : others)
-                    .pad((column < FIRST_NUMBER ? padding : 0) + gap);
-        });
-        return line;
-    }
-
-    private String text(StyledLine line) {
-        return terminal.color() ? line.toAnsi() : line.toString();
+        return TextTable.of(terminal).lines(FIELDS.subList(first, FIELDS.size()), rows);
     }
 
     private static Style style(JobEntry entry) {
@@ -180,13 +106,6 @@ public final class JobTable {
             case QUEUED, RESERVED, ALLOCATED -> Style.PLAIN;
             case UNKNOWN, STOPPED, FINISHED -> Style.FAINT;
         };
-    }
-
-    private String clock(Instant time) {
-        ZoneRules zone = terminal.zone();
-        LocalDateTime local = LocalDateTime.ofInstant(time, zone.getOffset(time));
-        LocalDateTime now = LocalDateTime.ofInstant(list.time(), zone.getOffset(list.time()));
-        return (local.toLocalDate().equals(now.toLocalDate()) ? TIME : DAY_AND_TIME).format(local);
     }
 
     private String summary() {
@@ -215,18 +134,5 @@ public final class JobTable {
     private static String names(List<String> hosts) {
         return hosts.stream().limit(MAX_NAMED_NODES).collect(Collectors.joining(", "))
                 + (hosts.size() > MAX_NAMED_NODES ? " and " + (hosts.size() - MAX_NAMED_NODES) + " more nodes" : "");
-    }
-
-    private static List<String> wrap(String text, int room) {
-        List<String> lines = new ArrayList<>();
-        for (String word :
-                text.isEmpty() ? new String[0] : StyledLine.printable(text).split(" ", -1)) {
-            if (!lines.isEmpty() && StyledLine.width(lines.getLast()) + StyledLine.width(word) < room) {
-                lines.add(lines.removeLast() + " " + word);
-            } else {
-                lines.add(StyledLine.cut(word, room));
-            }
-        }
-        return lines;
     }
 }

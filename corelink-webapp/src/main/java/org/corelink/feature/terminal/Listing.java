@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import org.corelink.cluster.Column;
+import org.corelink.cluster.GpuStatus;
 import org.corelink.gossip.MemberState;
 import org.corelink.node.NodeStatus;
 import org.corelink.shared.EnumWords;

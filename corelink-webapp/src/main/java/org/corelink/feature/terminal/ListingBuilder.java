@@ -1,14 +1,10 @@
 package org.corelink.feature.terminal;
 
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.format.DateTimeFormatter;
 import java.time.zone.ZoneRules;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -17,6 +13,7 @@ import java.util.stream.Collectors;
 import org.corelink.cluster.ClusterTotals;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Column;
+import org.corelink.cluster.GpuStatus;
 import org.corelink.cluster.Meaning.Amount;
 import org.corelink.cluster.Meaning.Words;
 import org.corelink.cluster.NodeView;
@@ -28,6 +25,7 @@ import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
+import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.search.RowSelection;
 import org.corelink.search.SearchContext;
@@ -40,9 +38,6 @@ import org.corelink.web.ReaderZone;
  * @param zone the reader's time zone
  */
 record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, Instant now, ZoneRules zone) {
-    private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm", Locale.US);
-    private static final DateTimeFormatter THIS_WEEK = DateTimeFormatter.ofPattern("EEE HH:mm", Locale.US);
-    private static final DateTimeFormatter LATER = DateTimeFormatter.ofPattern("MMM d HH:mm", Locale.US);
 
     /** Reasons that neither a user nor a job explains. */
     private static final Set<Reason> WITHOUT_JOB = Set.of(Reason.RECENT_USE, Reason.DESKTOP, Reason.UNUSABLE);
@@ -138,13 +133,7 @@ record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, I
     }
 
     String time(Instant time) {
-        LocalDateTime local = LocalDateTime.ofInstant(time, zone.getOffset(time));
-        LocalDate today = LocalDate.ofInstant(now, zone.getOffset(now));
-        if (local.toLocalDate().equals(today)) {
-            return TODAY.format(local);
-        }
-        boolean isSoon = time.isAfter(now) && local.toLocalDate().isBefore(today.plusDays(7));
-        return (isSoon ? THIS_WEEK : LATER).format(local);
+        return new TerminalTime(now, zone).format(time);
     }
 
     /** The alerts of the row's GPU, of its whole node, and of GPUs that have no row because they are missing. */

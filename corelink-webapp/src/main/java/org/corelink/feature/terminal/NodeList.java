@@ -8,8 +8,10 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Column;
+import org.corelink.cluster.GpuStatus;
 import org.corelink.feature.terminal.Listing.Totals;
 import org.corelink.gossip.Condition;
+import org.corelink.search.Query;
 import org.corelink.search.RowSelection;
 import org.corelink.shared.EnumWords;
 
@@ -60,6 +62,7 @@ public final class NodeList {
             }
         }
         lines.addAll(notes(listing.totals()));
+        lines.addAll(Query.conversions(options.search()));
         String hidden = table.layout().hidden().stream()
                 .filter(column -> column != Column.PROBLEM)
                 .map(Column::key)

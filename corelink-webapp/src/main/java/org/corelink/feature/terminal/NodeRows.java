@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Column;
+import org.corelink.cluster.GpuStatus;
 import org.corelink.cluster.Meaning.Amount;
 import org.corelink.feature.terminal.Listing.ListedRow;
 

@@ -1,17 +1,15 @@
 package org.corelink.feature.terminal;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Column;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
+import org.corelink.local.CommandSyntax;
 import org.corelink.search.RowSelection;
 
 /**
@@ -21,7 +19,7 @@ import org.corelink.search.RowSelection;
  * @param isFlagForm whether it was typed as {@code --nodes}, whose piped output scripts parse
  */
 public record NodesOptions(String search, String sort, String columns, String by, Output output, boolean isFlagForm) {
-    private static final Set<String> WITH_VALUE = Set.of("--search", "--sort", "--columns", "--by");
+
     private static final Map<String, TableFormat> FORMATS = Map.of("gpu", TableFormat.GPUS, "node", TableFormat.NODES);
 
     public enum Output {
@@ -30,50 +28,29 @@ public record NodesOptions(String search, String sort, String columns, String by
         NAMES
     }
 
-    /** Parses the usual spellings. Empty for anything else, which the full command line then parses or explains. */
-    static Optional<NodesOptions> parse(List<String> arguments, boolean isFlagForm) {
-        Map<String, String> values = new HashMap<>();
-        List<String> search = new ArrayList<>();
-        Output output = Output.TABLE;
-        Deque<String> rest = new ArrayDeque<>(arguments);
-        while (!rest.isEmpty()) {
-            String word = rest.pop();
-            String[] parts = word.split("=", 2);
-            if (WITH_VALUE.contains(parts[0])) {
-                String value = parts.length == 2 ? parts[1] : rest.poll();
-                if (value == null || value.startsWith("--") || values.put(parts[0], value) != null) {
-                    return Optional.empty();
-                }
-            } else if (output == Output.TABLE && (word.equals("--json") || word.equals("--names"))) {
-                output = word.equals("--json") ? Output.JSON : Output.NAMES;
-            } else if (word.matches("(?s)[-\\u2010-\\u2015\\u2212].*")) {
-                return Optional.empty();
-            } else {
-                search.add(word);
-            }
+    /** Reads and checks the arguments. */
+    public static NodesOptions of(CommandArguments arguments, boolean isFlagForm) throws CommandException {
+        if (arguments.has(CommandSyntax.JSON) && arguments.has(TerminalSyntax.NAMES)) {
+            throw CommandException.usage("Use either --json or --names");
         }
-        return Optional.of(new NodesOptions(
-                        search(values.getOrDefault("--search", ""), search),
-                        values.getOrDefault("--sort", ""),
-                        values.getOrDefault("--columns", ""),
-                        values.getOrDefault("--by", ""),
-                        output,
-                        isFlagForm))
-                .filter(options -> options.faults().isEmpty());
+        NodesOptions options = new NodesOptions(
+                TerminalSyntax.search(arguments),
+                arguments.get(TerminalSyntax.SORT).orElse(""),
+                arguments.get(TerminalSyntax.COLUMNS).orElse(""),
+                arguments.get(TerminalSyntax.BY).orElse(""),
+                arguments.has(CommandSyntax.JSON)
+                        ? Output.JSON
+                        : arguments.has(TerminalSyntax.NAMES) ? Output.NAMES : Output.TABLE,
+                isFlagForm);
+        if (!options.by.isEmpty() && options.chosenFormat().isEmpty()) {
+            throw CommandException.usage("--by must be gpu or node");
+        }
+        return options;
     }
 
-    /** The search of the option and of the other arguments. */
-    public static String search(String option, List<String> words) {
-        return (option + " " + String.join(" ", words)).strip();
-    }
-
-    /** What is invalid, for people. */
+    /** What is invalid in any cluster, for people. */
     public List<String> faults() {
-        List<String> faults = new ArrayList<>(RowSelection.read(this::parameter).faults());
-        if (!by.isEmpty() && !FORMATS.containsKey(by)) {
-            faults.add("--by must be gpu or node");
-        }
-        return faults;
+        return RowSelection.read(this::parameter).faults();
     }
 
     /** The rows and columns for this output. JSON and the classic table have the API's default columns. */

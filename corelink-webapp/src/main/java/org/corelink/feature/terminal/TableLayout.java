@@ -1,17 +1,16 @@
 package org.corelink.feature.terminal;
 
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.Meaning.Words;
 import org.corelink.feature.terminal.Listing.ListedRow;
 
 /**
- * The columns of a table and their widths. If the terminal is too narrow, texts are shortened and the least important columns are hidden.
+ * The columns of the cluster's table and their widths.
  *
  * @param slots the visible columns, from left to right
  * @param hidden selected columns that do not fit. If the alert column is among them, alerts get lines of their own
@@ -54,9 +53,6 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
     /** One long text must not widen its column beyond this. */
     private static final int MAX_TEXT = 32;
 
-    /** Alerts are sentences. With less room, they read better on lines of their own. */
-    private static final int MIN_ALERT = 48;
-
     private static final int MIN_BAR = 8;
     private static final int MAX_BAR = 16;
 
@@ -80,45 +76,23 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
 
     /** Arranges the selected columns on a terminal of this width. */
     static TableLayout of(Set<Column> selected, List<ListedRow> rows, int width, TableFormat format) {
-        int gap = gap(width);
-        Map<Column, Integer> natural = new LinkedHashMap<>();
-        Map<Column, Integer> given = new LinkedHashMap<>();
-        List<Column> hidden = new ArrayList<>();
-        int room = width + gap;
-        for (Column column : byPriority(selected, format)) {
-            int wanted = column == Column.PROBLEM ? MIN_ALERT : natural(column, rows, format);
-            int least = column == Column.PROBLEM ? MIN_ALERT : Math.min(wanted, minWidth(column));
-            // Alerts only get a column if no other text has to be shortened for it.
-            room -= column == Column.PROBLEM ? grow(given, natural, room) : 0;
-            if (least + gap > room) {
-                hidden.add(column);
-            } else {
-                natural.put(column, wanted);
-                given.put(column, least);
-                room -= least + gap;
-            }
+        TextTable table = new TextTable(OptionalInt.of(width), false);
+        List<Column> columns = byPriority(selected, format);
+        Map<Column, Integer> given = table.fit(
+                columns.stream().filter(column -> column != Column.PROBLEM).toList(),
+                column -> natural(column, rows, format),
+                TableLayout::minWidth);
+        // Alerts only get a column if no other text has to be shortened for it.
+        if (selected.contains(Column.PROBLEM) && table.room(given.values()) >= TextTable.MIN_SENTENCE) {
+            given.put(Column.PROBLEM, TextTable.MIN_SENTENCE);
         }
-        room -= grow(given, natural, room);
-        return new TableLayout(inOrder(withBars(given, room), format), hidden);
+        return new TableLayout(
+                inOrder(withBars(given, table.room(given.values()) + table.gap()), format),
+                columns.stream().filter(column -> !given.containsKey(column)).toList());
     }
 
     private static int minWidth(Column column) {
         return MIN_WIDTHS.getOrDefault(column, column.meaning() instanceof Words ? MIN_TEXT : Integer.MAX_VALUE);
-    }
-
-    /** Widens shortened columns in turn, and returns how much of the room that took. */
-    private static int grow(Map<Column, Integer> given, Map<Column, Integer> natural, int room) {
-        int used = 0;
-        for (int before = -1; before < used; ) {
-            before = used;
-            for (Map.Entry<Column, Integer> each : given.entrySet()) {
-                if (used < room && each.getValue() < natural.getOrDefault(each.getKey(), 0)) {
-                    each.setValue(each.getValue() + 1);
-                    used++;
-                }
-            }
-        }
-        return used;
     }
 
     /** All columns, without bars, for a file or a pipe. A text that is wider than its column only shifts the rest of its own line. */
@@ -127,10 +101,6 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
                 .map(column -> new Slot(column, natural(column, rows, format), 0))
                 .toList();
         return new TableLayout(inOrder(slots, format), List.of());
-    }
-
-    static int gap(int width) {
-        return width < 100 ? 1 : 2;
     }
 
     private static List<Column> byPriority(Set<Column> selected, TableFormat format) {

@@ -13,8 +13,14 @@ import org.corelink.api.Snapshot;
 import org.corelink.feature.Feature;
 import org.corelink.feature.alert.AlertList;
 import org.corelink.feature.event.CardRecords;
+import org.corelink.feature.job.JobList;
+import org.corelink.feature.job.JobListJson;
+import org.corelink.feature.job.JobPeriod;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.local.ClientTerminal;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
+import org.corelink.local.CommandSyntax;
 import org.corelink.local.LocalCommand;
 import org.corelink.local.LocalReply;
 import org.corelink.local.LocalRequest;
@@ -24,7 +30,6 @@ import org.corelink.shared.JsonObject;
 /** The local commands that read the state of the cluster. */
 public final class TerminalFeature implements Feature {
     private static final int OK = 200;
-    private static final int USAGE = 2;
 
     private final ServerFacts server;
     private final Sources sources;
@@ -45,32 +50,52 @@ public final class TerminalFeature implements Feature {
     @Override
     public List<LocalCommand> localCommands() {
         return List.of(
-                LocalCommand.forViewers("nodes", request -> nodes(request, false)),
-                LocalCommand.forViewers("--nodes", request -> nodes(request, true)),
                 LocalCommand.forViewers(
-                        "jobs",
-                        request -> JobsReply.of(
-                                request,
-                                sources.jobs().get(),
-                                sources.snapshots().get())),
+                        TerminalSyntax.NODES,
+                        (request, arguments) -> nodes(request, NodesOptions.of(arguments, false))),
+                LocalCommand.forViewers(
+                        "--nodes",
+                        TerminalSyntax.NODES,
+                        (request, arguments) -> nodes(request, NodesOptions.of(arguments, true))),
+                LocalCommand.forViewers(TerminalSyntax.JOBS, this::jobs),
+                LocalCommand.forViewers(TerminalSyntax.MODELS, this::models),
                 LocalCommand.forViewers("status", this::status),
                 LocalCommand.forViewers("gpu-report", this::gpuReport),
                 LocalCommand.forViewers("api", this::api));
     }
 
-    private LocalReply nodes(LocalRequest request, boolean isFlagForm) {
-        return NodesOptions.parse(request.arguments(), isFlagForm)
-                .map(options -> nodes(request, options))
-                .orElseGet(LocalReply::notUnderstood);
+    private LocalReply jobs(LocalRequest request, CommandArguments arguments) throws CommandException {
+        Snapshot snapshot = sources.snapshots().get();
+        String search = TerminalSyntax.search(arguments);
+        JobPeriod period = arguments.has(TerminalSyntax.ALL) ? JobPeriod.ALL : JobPeriod.HOUR;
+        JobList all = JobList.of(sources.jobs().get(), period, snapshot.view(), snapshot.time());
+        JobList list;
+        try {
+            list = all.search(search, request.caller().person(), snapshot.view());
+        } catch (IllegalArgumentException e) {
+            throw CommandException.usage(String.valueOf(e.getMessage()));
+        }
+        return arguments.has(CommandSyntax.JSON)
+                ? LocalReply.ok(new String(JobListJson.write(list, snapshot.view()), StandardCharsets.UTF_8))
+                : reply(JobTable.lines(list, search, request.terminal()));
     }
 
-    private LocalReply nodes(LocalRequest request, NodesOptions options) {
+    private LocalReply models(LocalRequest request, CommandArguments arguments) {
+        ApiResponse response = get(request, ModelList.PATH, Map.of());
+        if (response.status() != OK) {
+            return LocalReply.notUnderstood();
+        }
+        return arguments.has(CommandSyntax.JSON)
+                ? LocalReply.ok(body(response))
+                : reply(ModelList.lines(JsonObject.read(response.body()), request.terminal()));
+    }
+
+    private LocalReply nodes(LocalRequest request, NodesOptions options) throws CommandException {
         ClientTerminal terminal = request.terminal();
         ListingBuilder builder = builder(request);
         RowSelection.Reading reading = options.read(terminal.columns(), builder.view());
         if (!reading.faults().isEmpty()) {
-            return LocalReply.failure(
-                    USAGE, StyledLine.printable(reading.faults().getFirst()));
+            throw CommandException.usage(reading.faults().getFirst());
         }
         RowSelection selection = reading.selection();
         if (options.output() == NodesOptions.Output.JSON) {

@@ -1,7 +1,6 @@
 package org.corelink.node.label;
 
 import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -11,7 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.files.TypedDuration;
+import org.corelink.files.TypedEnd;
 import org.corelink.files.TypedText;
 import org.jspecify.annotations.Nullable;
 
@@ -55,15 +54,17 @@ public final class MaintenanceTime {
     }
 
     /**
-     * The same, also of a duration from now on: {@code 4h}, {@code 90 min}, {@code 2 days}.
+     * The same, also of all that {@code drain --for} takes: {@code 4h}, {@code 2 days}, {@code Friday}.
      *
      * @throws IllegalArgumentException with the valid form, or if the time is over
      */
     public static String of(String typed, ZonedDateTime now) {
-        String end = TypedDuration.parse(typed)
-                .filter(Duration::isPositive)
-                .map(duration -> PUBLISHED.format(now.plus(duration)))
-                .orElseGet(() -> absolute(typed, now.getZone()));
+        String text = TypedText.syntax(typed);
+        String end = ON.equalsIgnoreCase(text) || TIME.matcher(text).matches()
+                ? absolute(typed, now.getZone())
+                : PUBLISHED.format(TypedEnd.FOR
+                        .read(text, now.toInstant(), now.getZone().getRules(), TypedEnd.Limit.MAINTENANCE)
+                        .from(now.toInstant()));
         if (!Instant.from(PUBLISHED.parse(end)).isAfter(now.toInstant())) {
             throw new IllegalArgumentException("the maintenance end time is in the past: " + end);
         }

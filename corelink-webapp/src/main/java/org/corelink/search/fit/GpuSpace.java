@@ -31,9 +31,11 @@ record GpuSpace(
         boolean isShared,
         @Nullable Integer migInstance) {
 
-    /** The space now, and the space after the GPU's reservations. Empty if there is none, or if that is unknown. */
-    static Optional<GpuSpace> of(NodeView node, Gpu gpu) {
-        Availability availability = node.availability(gpu);
+    /** The space now, and the space after the GPU's reservations. Empty if there is none, or if that is unknown. The user's own reservations don't count. */
+    static Optional<GpuSpace> of(NodeView node, Gpu gpu, @Nullable String user) {
+        Availability availability = isReservedFor(user, node, gpu.index())
+                ? node.availability(gpu).without(Reason.RESERVED)
+                : node.availability(gpu);
         Availability claims = withoutUse(availability);
         if (CudaObstacle.of(gpu).isPresent()) {
             return Optional.empty();
@@ -46,6 +48,14 @@ record GpuSpace(
         return claims.without(Reason.RESERVED, Reason.JOB).isFree()
                 ? reservedUntil(node, gpu).flatMap(end -> later(gpu, end))
                 : Optional.empty();
+    }
+
+    static boolean isReservedFor(@Nullable String user, NodeView node, int gpu) {
+        List<Reservation> reservations =
+                user == null ? List.of() : node.state().host().reservations().on(gpu);
+        return !reservations.isEmpty()
+                && reservations.stream()
+                        .allMatch(each -> !each.job() && each.user().equals(user));
     }
 
     /** Other processes only reduce the space. Every other reason why a GPU isn't free rules it out. */

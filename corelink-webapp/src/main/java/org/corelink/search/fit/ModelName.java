@@ -29,7 +29,7 @@ public final class ModelName {
 
     /**
      * The estimates for a name such as {@code llama-3.3-70b-q4}. The first one decides whether the model fits. The others are different
-     * readings of an ambiguous name. Empty if the name has no size: see {@link #question}.
+     * readings of an ambiguous name. Empty if the name has no size and is unknown: see {@link #question}.
      */
     public static List<ModelSize> estimate(String name) {
         if (name.length() > MAX_LENGTH || isPath(name)) {
@@ -37,15 +37,23 @@ public final class ModelName {
         }
         String text = withoutOwner(name.toLowerCase(Locale.ROOT));
         List<ParameterCount> counts = ParameterCount.in(text);
+        boolean isOllama = OLLAMA_TAG.matcher(text).find();
         if (counts.isEmpty()) {
-            return List.of();
+            text = name.substring(name.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+            isOllama = text.equals(name);
+            counts = Architecture.ofBareName(text, isOllama).map(Architecture::count).stream()
+                    .toList();
         }
+        return counts.isEmpty() ? List.of() : estimate(text, counts, isOllama);
+    }
+
+    private static List<ModelSize> estimate(String text, List<ParameterCount> counts, boolean isOllama) {
         ParameterCount count = counts.size() > 1 ? counts.getFirst().asGuess() : counts.getFirst();
-        List<Quantization> formats = formats(text, count);
+        List<Quantization> formats = formats(text, count, isOllama);
         List<ModelSize> sizes = new ArrayList<>();
-        sizes.add(size(count, formats.getFirst(), notes(counts.size() > 1, formats.size() > 1)));
-        counts.stream().skip(1).forEach(other -> sizes.add(size(other.asGuess(), formats.getFirst(), List.of())));
-        formats.stream().skip(1).forEach(other -> sizes.add(size(count, other, List.of())));
+        sizes.add(size(text, count, formats.getFirst(), notes(counts.size() > 1, formats.size() > 1)));
+        counts.stream().skip(1).forEach(other -> sizes.add(size(text, other.asGuess(), formats.getFirst(), List.of())));
+        formats.stream().skip(1).forEach(other -> sizes.add(size(text, count, other, List.of())));
         return sizes.stream().limit(1 + MAX_ALTERNATIVES).toList();
     }
 
@@ -80,7 +88,7 @@ public final class ModelName {
         return segments.size() == 1 ? name : "";
     }
 
-    private static List<Quantization> formats(String name, ParameterCount count) {
+    private static List<Quantization> formats(String name, ParameterCount count, boolean isOllama) {
         if (GPT_OSS.matcher(name).find() && !name.contains("bf16")) {
             return List.of(Quantization.guessed(count.total() < 50e9 ? 5.5 : 4.35, "gpt-oss is released in MXFP4"));
         }
@@ -88,11 +96,17 @@ public final class ModelName {
         if (!named.isEmpty()) {
             return named;
         }
-        if (OLLAMA_TAG.matcher(name).find()) {
+        if (isOllama) {
             return List.of(
                     count.total() < SMALL_MODEL
                             ? Quantization.guessed(Quantization.Q8_0, "Ollama's smallest models often use Q8_0")
                             : Quantization.guessed(Quantization.Q4_K_M, "Ollama usually uses Q4_K_M"));
+        }
+        List<Quantization> released = Architecture.find(name, count.total())
+                .map(model -> Quantization.in(model.format()))
+                .orElse(List.of());
+        if (!released.isEmpty()) {
+            return List.of(Quantization.guessed(released.getFirst().bits(), "as the model was released"));
         }
         return List.of(
                 Quantization.guessed(Quantization.FULL, "the name has no known quantization"),
@@ -112,7 +126,7 @@ public final class ModelName {
         return notes;
     }
 
-    private static ModelSize size(ParameterCount count, Quantization format, List<String> notes) {
+    private static ModelSize size(String name, ParameterCount count, Quantization format, List<String> notes) {
         double bits = format.averageBits(count.total());
         Weights weights = new Weights(
                 count.total() * bits / Byte.SIZE,
@@ -121,6 +135,9 @@ public final class ModelName {
                 count.source(),
                 bits,
                 format.source());
-        return new ModelSize(weights, KvCache.guess(count.dense()), ContextLength.DEFAULT, notes);
+        KvCache cache = Architecture.find(name, count.total())
+                .map(Architecture::cache)
+                .orElseGet(() -> KvCache.guess(count.dense()));
+        return new ModelSize(weights, cache, ContextLength.DEFAULT, notes);
     }
 }

@@ -3,6 +3,7 @@ package org.corelink.search.fit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param isShared whether other processes are using one of them
  * @param isUneven whether the model can't be split into 2, 4, 8 or 16 equal parts, as tensor parallelism usually needs
  * @param migInstance null for whole GPUs
+ * @param isOwn whether the user who asks has reserved one of them
  */
 public record ModelRoom(
         String node,
@@ -23,7 +25,8 @@ public record ModelRoom(
         @Nullable Instant from,
         boolean isShared,
         boolean isUneven,
-        @Nullable Integer migInstance) {
+        @Nullable Integer migInstance,
+        boolean isOwn) {
 
     public ModelRoom {
         gpus = List.copyOf(gpus);
@@ -38,7 +41,17 @@ public record ModelRoom(
                 json.text("from").map(Instant::parse).orElse(null),
                 Boolean.TRUE.equals(json.fields().get("shared")),
                 Boolean.TRUE.equals(json.fields().get("uneven")),
-                json.number("migInstance").map(Long::intValue).orElse(null));
+                json.number("migInstance").map(Long::intValue).orElse(null),
+                Boolean.TRUE.equals(json.fields().get("own")));
+    }
+
+    ModelRoom asOwn() {
+        return new ModelRoom(node, host, gpus, from, isShared, isUneven, migInstance, true);
+    }
+
+    /** {@code "ws1 GPU 0, 1"}. */
+    public String place() {
+        return host + " GPU " + gpus.stream().map(String::valueOf).collect(Collectors.joining(", "));
     }
 
     /** Writes all fields but the node's ID. */
@@ -48,12 +61,16 @@ public record ModelRoom(
                 .text("from", from)
                 .flag("shared", isShared)
                 .flag("uneven", isUneven)
+                .flag("own", isOwn)
                 .number("migInstance", migInstance);
     }
 
     /** What to know before using these GPUs, separated by semicolons; perhaps empty. */
     public String notes() {
         List<String> notes = new ArrayList<>();
+        if (isOwn) {
+            notes.add("uses your reservation");
+        }
         if (migInstance != null) {
             notes.add("MIG instance " + migInstance);
         }

@@ -19,6 +19,9 @@ public record ModelSize(Weights weights, KvCache cache, ContextLength context, L
     /** Without GQA, as in Llama 2 7B and Phi-3.5, the cache is this many times the guess. */
     private static final int WORST_GUESS = 4;
 
+    /** With mostly recurrent layers, as in Nemotron 3 Nano, it is this part of the guess. */
+    private static final double BEST_GUESS = 1 / 40.0;
+
     private static final double TOLERANCE = 1.1;
     private static final double MIB = 1 << 20;
     private static final double GIB = 1 << 30;
@@ -46,12 +49,34 @@ public record ModelSize(Weights weights, KvCache cache, ContextLength context, L
 
     /** The memory that it needs on a single GPU. */
     public long mib() {
-        return Math.round((weights.bytes() + cacheBytes()) / MIB + RUNTIME_MIB);
+        return mib(1);
+    }
+
+    /** The least that it can need. The same as {@link #mib} unless the KV cache is a guess. */
+    public long leastMib() {
+        return mib(cache.source().isRead() ? 1 : BEST_GUESS);
+    }
+
+    public long mostMib() {
+        return mib(cache.source().isRead() ? 1 : WORST_GUESS);
+    }
+
+    private long mib(double cacheFactor) {
+        return Math.round((weights.bytes() + cacheFactor * cacheBytes()) / MIB + RUNTIME_MIB);
+    }
+
+    /** {@code "45 GB to 80 GB"}. */
+    String describeRange() {
+        return describe(leastMib()) + " to " + describe(mostMib());
     }
 
     /** {@code "52 GB"}. */
     public String describeTotal() {
-        return String.format(Locale.ROOT, mib() < 10 * 1_024 ? "%.1f GB" : "%,.0f GB", mib() / 1_024.0);
+        return describe(mib());
+    }
+
+    private static String describe(long mib) {
+        return String.format(Locale.ROOT, mib < 10 * 1_024 ? "%.1f GB" : "%,.0f GB", mib / 1_024.0);
     }
 
     /** {@code "Needs about 52 GB with a context of 32,768 tokens (40.0 GB of weights, 10.0 GB of KV cache)."} */
@@ -87,8 +112,8 @@ public record ModelSize(Weights weights, KvCache cache, ContextLength context, L
     public List<String> warnings() {
         List<String> warnings = new ArrayList<>(notes);
         if (!cache.source().isRead()) {
-            warnings.add("The KV cache is a guess. Models without GQA need " + size(WORST_GUESS * cacheBytes())
-                    + " or more, and those with MLA, sliding windows or recurrent layers can need less.");
+            warnings.add("The KV cache is a guess, so the model can need from " + describeRange()
+                    + ", depending on its layers.");
         }
         double parallel = cache.bytes(context.tokens(), SERVER_SLOTS);
         if (parallel > TOLERANCE * cacheBytes()) {
@@ -99,7 +124,14 @@ public record ModelSize(Weights weights, KvCache cache, ContextLength context, L
             warnings.add(String.format(
                     Locale.ROOT, "The model declares a maximum context of %,d tokens.", cache.maxContext()));
         }
+
         return warnings;
+    }
+
+    /** What makes the estimate's context true. */
+    public String setting() {
+        return "Servers can default to a much longer context. Set OLLAMA_CONTEXT_LENGTH=" + context.tokens()
+                + " for Ollama, or --max-model-len " + context.tokens() + " for vLLM.";
     }
 
     /** {@code "1.5 GB"} or {@code "36 MB"}, in powers of 1,024 like all GPU memory. */

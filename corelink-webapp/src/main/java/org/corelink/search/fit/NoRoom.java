@@ -11,6 +11,7 @@ import org.corelink.cluster.Quantity;
 import org.corelink.gossip.MemberState;
 import org.corelink.gpu.Gpu;
 import org.corelink.node.reservation.Reservation;
+import org.jspecify.annotations.Nullable;
 
 /** Explains why no node has room for a model: either all are too small, or something stands in the way on those that are large enough. */
 final class NoRoom {
@@ -18,11 +19,11 @@ final class NoRoom {
 
     private NoRoom() {}
 
-    static List<String> reasons(ClusterView view, long mib, boolean includeShared) {
+    static List<String> reasons(ClusterView view, long mib, boolean includeShared, @Nullable String user) {
         List<NodeView> candidates = view.nodes().stream()
                 .filter(node -> isLargeEnough(node, mib) || (isOnline(node) && hasUnknownSize(node)))
                 .sorted(Comparator.comparing(NoRoom::isOnline)
-                        .thenComparingLong(node -> availableMiB(node, includeShared))
+                        .thenComparingLong(node -> availableMiB(node, includeShared, user))
                         .reversed())
                 .toList();
         if (candidates.isEmpty()) {
@@ -31,7 +32,7 @@ final class NoRoom {
         List<String> reasons = new ArrayList<>();
         candidates.stream()
                 .limit(MAX_NODES)
-                .forEach(node -> reasons.add(explain(node, mib, availableMiB(node, includeShared))));
+                .forEach(node -> reasons.add(explain(node, mib, availableMiB(node, includeShared, user))));
         int more = candidates.size() - MAX_NODES;
         if (more > 0) {
             reasons.add(more + (more == 1 ? " more node has" : " more nodes have") + " too little available.");
@@ -88,8 +89,8 @@ final class NoRoom {
         return largestGroup(capacity(node));
     }
 
-    private static long availableMiB(NodeView node, boolean includeShared) {
-        return largestGroup(RoomSearch.spaces(node, includeShared).stream()
+    private static long availableMiB(NodeView node, boolean includeShared, @Nullable String user) {
+        return largestGroup(RoomSearch.spaces(node, includeShared, user).stream()
                 .filter(space -> space.from() == null)
                 .toList());
     }

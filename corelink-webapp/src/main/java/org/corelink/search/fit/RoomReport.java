@@ -5,6 +5,7 @@ import java.util.stream.Collectors;
 import org.corelink.cluster.ClusterView;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where a model fits, as the web UI shows it and the API sends it to {@code corelink fits}.
@@ -12,7 +13,7 @@ import org.corelink.shared.JsonObject;
  * @param reasons why it fits nowhere; empty if there are rooms
  */
 public record RoomReport(List<ModelRoom> rooms, List<String> reasons) {
-    public static final String NOWHERE = "It doesn't fit on any node, now or after current reservations expire.";
+    static final String NOWHERE = "It doesn't fit on any node, now or after current reservations expire.";
 
     private static final int MAX_NAMES = 3;
 
@@ -21,11 +22,11 @@ public record RoomReport(List<ModelRoom> rooms, List<String> reasons) {
         reasons = List.copyOf(reasons);
     }
 
-    public static RoomReport of(ClusterView view, long mib, boolean includeShared) {
+    public static RoomReport of(ClusterView view, long mib, boolean includeShared, @Nullable String user) {
         // The API takes no larger number, and no node comes close to it.
         long needed = Math.min(mib, Integer.MAX_VALUE);
-        List<ModelRoom> rooms = RoomSearch.rooms(view, needed, includeShared);
-        return new RoomReport(rooms, rooms.isEmpty() ? NoRoom.reasons(view, needed, includeShared) : List.of());
+        List<ModelRoom> rooms = RoomSearch.rooms(view, needed, includeShared, user);
+        return new RoomReport(rooms, rooms.isEmpty() ? NoRoom.reasons(view, needed, includeShared, user) : List.of());
     }
 
     /** Reads the API's response. */

@@ -17,39 +17,53 @@ public final class RoomSearch {
     private static final double USABLE = 0.9;
 
     private static final Comparator<ModelRoom> BEST_FIRST = Comparator.comparing(ModelRoom::isShared)
+            .thenComparing(room -> !room.isOwn())
             .thenComparing(ModelRoom::from, Comparator.nullsFirst(Comparator.<Instant>naturalOrder()))
             .thenComparingInt(room -> room.gpus().size());
 
     private RoomSearch() {}
 
-    /** Each node's earliest room on unused GPUs. On request, those are followed by rooms that sharing makes available sooner. */
-    public static List<ModelRoom> rooms(ClusterView view, long mib, boolean includeShared) {
+    /**
+     * Each node's earliest room on unused GPUs. On request, those are followed by rooms that sharing makes available sooner.
+     *
+     * @param user whose reserved GPUs are available and come first; null for nobody
+     */
+    public static List<ModelRoom> rooms(ClusterView view, long mib, boolean includeShared, @Nullable String user) {
         return view.nodes().stream()
                 .flatMap(node -> Stream.concat(
-                        on(node, mib, false).stream(),
-                        includeShared ? on(node, mib, true).filter(ModelRoom::isShared).stream() : Stream.empty()))
+                        on(node, mib, false, user).stream(),
+                        includeShared
+                                ? on(node, mib, true, user).filter(ModelRoom::isShared).stream()
+                                : Stream.empty()))
                 .sorted(BEST_FIRST)
                 .toList();
     }
 
     /** The earliest room on one node. */
-    public static Optional<ModelRoom> on(NodeView node, long mib, boolean includeShared) {
-        List<GpuSpace> all = spaces(node, includeShared);
+    public static Optional<ModelRoom> on(NodeView node, long mib, boolean includeShared, @Nullable String user) {
+        List<GpuSpace> all = spaces(node, includeShared, user);
         List<GpuSpace> free = all.stream().filter(space -> !space.isShared()).toList();
         Stream<Instant> ends = all.stream()
                 .map(GpuSpace::from)
                 .filter(Objects::nonNull)
                 .distinct()
                 .sorted();
-        return at(node, free, mib, null)
+        List<GpuSpace> own = free.stream()
+                .filter(space -> GpuSpace.isReservedFor(user, node, space.gpu().index()))
+                .toList();
+        return at(node, own, mib, null)
+                .or(() -> at(node, free, mib, null))
                 .or(() -> at(node, all, mib, null))
                 .or(() -> ends.flatMap(end -> at(node, free, mib, end).or(() -> at(node, all, mib, end)).stream())
-                        .findFirst());
+                        .findFirst())
+                .map(room -> room.gpus().stream().anyMatch(gpu -> GpuSpace.isReservedFor(user, node, gpu))
+                        ? room.asOwn()
+                        : room);
     }
 
-    static List<GpuSpace> spaces(NodeView node, boolean includeShared) {
+    static List<GpuSpace> spaces(NodeView node, boolean includeShared, @Nullable String user) {
         return node.state().gpus().stream()
-                .flatMap(gpu -> GpuSpace.of(node, gpu).stream())
+                .flatMap(gpu -> GpuSpace.of(node, gpu, user).stream())
                 .filter(space -> includeShared || !space.isShared())
                 .toList();
     }
@@ -115,6 +129,7 @@ public final class RoomSearch {
                 from,
                 chosen.stream().anyMatch(GpuSpace::isShared),
                 !isEven,
-                chosen.getFirst().migInstance());
+                chosen.getFirst().migInstance(),
+                false);
     }
 }

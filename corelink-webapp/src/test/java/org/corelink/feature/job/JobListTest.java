@@ -17,6 +17,7 @@ import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.cluster.Replicas;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
+import org.corelink.search.JobQuery;
 import org.corelink.shared.JsonObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,24 +42,58 @@ class JobListTest {
         util<30              | running
         vram>=40gb gpus=5    | running stalled
         ram<1000             | ''
-        "a:b                 | ''
+        "a:b"                | ''
+            util < 30            | running
+            util under 30%       | running
+            pending              | queued
+            -t PD,R              | running queued
+            -u anna -t failed    | failed
+            --me                 | running reserved
+            my running jobs      | running
+            @anna not finished   | stalled
+            user:ben,nobody      | running reserved
+            user!=anna           | running reserved queued
+            failed or queued     | queued failed
+            gpus!=1,2,3,4        | running stalled failed
+            vram > 40 GiB        | ''
+            vram>42GB            | running stalled
+            runtime>4h           | running stalled failed
+            llama3:70b           | ''
+            list                 | running reserved stalled queued failed
         """)
     void searchFindsJobsAndPutsTheReadersFirst(String search, String expected) {
-        JobList found = SampleJobs.mixed().select(JobSearch.parse(search, "ben"), "ben");
+        JobList found = SampleJobs.mixed().search(search, "ben", ClusterView.EMPTY);
         assertThat(String.join(" ", states(found.entries()))).isEqualTo(expected);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"team:vision", "state:done", "util<low", "user>3", "gpus:"})
+    @ValueSource(
+            strings = {
+                "team:vision",
+                "state:don",
+                "util<low",
+                "user>3",
+                "gpus:",
+                "temp>80",
+                "hot",
+                "-free",
+                "all",
+                "out of memory",
+                "lr=0.1",
+                "\"a:b",
+                "gres=gpu:2",
+                "util 80"
+            })
     void invalidSearchIsExplained(String search) {
-        assertThatIllegalArgumentException().isThrownBy(() -> JobSearch.parse(search, "ben"));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SampleJobs.mixed().search(search, "ben", ClusterView.EMPTY));
     }
 
     @Test
     void longSearchIsRefused() {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> JobSearch.parse("a".repeat(201), null))
-                .withMessageContaining("200 characters");
+                .isThrownBy(() -> JobQuery.parse("a".repeat(501)))
+                .withMessageContaining("500 characters");
     }
 
     @ParameterizedTest
@@ -106,7 +141,7 @@ class JobListTest {
 
     @Test
     void jsonKeepsQueuesAndReservations() {
-        JobList list = SampleJobs.mixed().select(entry -> !entry.state().isActive(), null);
+        JobList list = SampleJobs.mixed().search("-running -stalled", null, ClusterView.EMPTY);
         assertThat(JobListJson.read(JsonObject.read(JobListJson.write(list, ClusterView.EMPTY))))
                 .isEqualTo(list);
     }

@@ -77,6 +77,19 @@ class EndpointTest {
     }
 
     @Test
+    void llamaSwapAlsoRoutesToAContainerWhosePortItLists() throws InterruptedException {
+        host.swaps.add(server("llama-swap", ROUTER, Optional.empty()));
+        host.answers.put("/props", PROPERTIES);
+        host.answers.put("router/v1/models", LIST);
+        host.answers.put("router/running", new Answer(200, "{\"running\":[{\"model\":\"other\"}]}"));
+        assertThat(url("llama-server")).isEqualTo("http://10.0.0.7:5800/v1");
+        host.answers.put(
+                "router/running",
+                new Answer(200, "{\"running\":[{\"model\":\"coder\",\"proxy\":\"http://localhost:5800\"}]}"));
+        assertThat(url("llama-server")).isEqualTo("http://10.0.0.7:8080/v1");
+    }
+
+    @Test
     void llamaSwapWithAKeyHidesTheName() throws InterruptedException {
         host.answers.put("/props", PROPERTIES);
         host.answers.put("router/v1/models", LOCKED);

@@ -28,6 +28,7 @@ final class FakeModelHost implements ModelHost {
     final Map<Long, String> files = new HashMap<>();
     final Map<Long, Long> ticks = new HashMap<>();
     final Map<Long, Duration> ages = new HashMap<>();
+    final List<ModelServer> swaps = new ArrayList<>();
     final List<Long> searched = new ArrayList<>();
     final List<String> requested = new ArrayList<>();
 
@@ -59,6 +60,11 @@ final class FakeModelHost implements ModelHost {
     public Optional<ModelServer> find(long pid) {
         searched.add(pid);
         return Optional.ofNullable(servers.get(pid));
+    }
+
+    @Override
+    public List<ModelServer> swapRouters() {
+        return swaps;
     }
 
     @Override

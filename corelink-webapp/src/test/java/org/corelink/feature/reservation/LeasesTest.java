@@ -17,6 +17,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.corelink.files.PeriodEnd;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuCondition;
 import org.corelink.gpu.GpuInventory;
@@ -99,7 +100,7 @@ class LeasesTest {
     private GpuRequest request(String user, int count, GpuChoice choice, @Nullable Duration duration) {
         RunningProcess process = new RunningProcess(++pid, 1_000, pid);
         running.add(process);
-        ReservationEnd end = duration == null ? null : new ReservationEnd.After(duration);
+        PeriodEnd end = duration == null ? null : new PeriodEnd.After(duration);
         return new GpuRequest(process, user, "train.py", count, choice, end, uptime());
     }
 
@@ -310,7 +311,7 @@ class LeasesTest {
                         "train.py",
                         1,
                         until.choice(),
-                        new ReservationEnd.At(noon.plus(Duration.ofHours(2))),
+                        new PeriodEnd.At(noon.plus(Duration.ofHours(2))),
                         uptime()));
         ahead = Duration.ofHours(hours);
         Leases next = open();

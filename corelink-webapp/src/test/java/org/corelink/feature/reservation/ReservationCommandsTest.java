@@ -99,7 +99,7 @@ class ReservationCommandsTest {
         LocalReply reply = run("anna", "reserve -n 2 --until tomorrow 18:00 --note thesis");
         assertThat(reply.exitCode()).isZero();
         assertThat(reply.output())
-                .containsPattern("^Reserved GPUs 0, 1 on ws7 until \\w+ \\w+ [0-9]+ 18:00 \\(thesis\\)\\.\n")
+                .containsPattern("^Reserved GPUs 0, 1 on ws7 until \\w+ 18:00 \\(thesis\\)\\.\n")
                 .contains("\n  ssh ws7\n  export CUDA_DEVICE_ORDER=PCI_BUS_ID CUDA_VISIBLE_DEVICES=0,1\n");
         Instant end = service.reading().reservations().getFirst().end();
         assertThat(LocalTime.ofInstant(end, ZONE)).isBetween(LocalTime.of(18, 0), LocalTime.of(18, 2));
@@ -150,7 +150,7 @@ class ReservationCommandsTest {
     @Test
     void unknownOptionsGoToTheFullCommandLine() throws InterruptedException {
         assertThat(run("anna", "reserve --untill 18:00")).isEqualTo(LocalReply.notUnderstood());
-        assertThat(run("anna", "release --all=yes")).isEqualTo(LocalReply.notUnderstood());
+        assertThat(run("anna", "release --all=yes")).isEqualTo(LocalReply.failure(2, "--all doesn't take a value."));
     }
 
     @Test

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import org.corelink.files.PeriodEnd;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,7 +28,7 @@ class RunQuestionTest {
                         4_711,
                         2,
                         "memory>=40",
-                        new ReservationEnd.After(Duration.ofHours(8)),
+                        new PeriodEnd.After(Duration.ofHours(8)),
                         "8 h",
                         true,
                         false,
@@ -71,8 +72,8 @@ class RunQuestionTest {
         long change = Instant.now().getEpochSecond() + 3_600;
         RunQuestion question = read("corelink-run-1|1|1||tomorrow 18:00|yes|0|+0000 " + change + "+0100|x|");
         assertThat(question.end())
-                .isEqualTo(new ReservationEnd.At(
-                        OffsetDateTime.ofInstant(Instant.ofEpochSecond(change - 3_600), ZoneOffset.UTC)
+                .isEqualTo(
+                        new PeriodEnd.At(OffsetDateTime.ofInstant(Instant.ofEpochSecond(change - 3_600), ZoneOffset.UTC)
                                 .plusDays(1)
                                 .truncatedTo(ChronoUnit.DAYS)
                                 .plusHours(17)

@@ -19,9 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JobTableTest {
     private static List<String> lines(JobList list, OptionalInt width) {
         return JobTable.lines(
-                list,
-                false,
-                new ClientTerminal(width, false, ZoneOffset.ofHours(1).getRules()));
+                list, "", new ClientTerminal(width, false, ZoneOffset.ofHours(1).getRules()));
     }
 
     @Test

@@ -1,12 +1,15 @@
 package org.corelink.feature.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.corelink.feature.terminal.Listing.ListedRow;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
 import org.corelink.shared.JsonObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,7 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeListTest {
     private static NodesOptions options(String... arguments) {
-        return NodesOptions.parse(List.of(arguments), false).orElseThrow();
+        try {
+            return NodesOptions.of(CommandArguments.parse(TerminalSyntax.NODES, List.of(arguments)), false);
+        } catch (CommandException | CommandArguments.UnknownOptionException e) {
+            throw new IllegalArgumentException(e);
+        }
     }
 
     private static List<String> inTerminal(Listing listing, int width, String... arguments) {
@@ -23,7 +30,10 @@ class NodeListTest {
 
     private static List<String> piped(Listing listing, boolean isFlagForm) {
         return NodeList.lines(
-                listing, NodesOptions.parse(List.of(), isFlagForm).orElseThrow(), OptionalInt.empty(), false);
+                listing,
+                new NodesOptions("", "", "", "", NodesOptions.Output.TABLE, isFlagForm),
+                OptionalInt.empty(),
+                false);
     }
 
     @Test
@@ -141,14 +151,25 @@ class NodeListTest {
     }
 
     @Test
-    void argumentsAreTheSearchAndAnythingUnusualIsLeftToTheCommandLine() {
+    void argumentsAreTheSearchAndAnythingUnusualIsRefused() {
         assertThat(options("2", "free", "--sort", "-util", "--search=h100"))
                 .extracting(NodesOptions::search, NodesOptions::sort)
                 .containsExactly("h100 2 free", "-util");
-        for (String line : List.of("--sort", "--by rack", "--json --names", "--hostname x", "utl>5", "–json")) {
-            assertThat(NodesOptions.parse(List.of(line.split(" ", -1)), false))
-                    .as(line)
-                    .isEmpty();
+        assertThat(options("-busy", "-u", "anna", "--me", "--json", "--", "--by")
+                        .search())
+                .isEqualTo("-busy -u anna --me --by");
+        for (String line : List.of(
+                "--sort",
+                "--by rack",
+                "--json --names",
+                "--hostname x",
+                "–json",
+                "-json",
+                "-u",
+                "-l",
+                "--sort --json",
+                "--json=no")) {
+            assertThatIllegalArgumentException().as(line).isThrownBy(() -> options(line.split(" ", -1)));
         }
     }
 }

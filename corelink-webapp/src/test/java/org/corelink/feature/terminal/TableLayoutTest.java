@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.corelink.cluster.Column;
 import org.corelink.feature.terminal.Listing.ListedRow;
@@ -48,7 +49,7 @@ class TableLayoutTest {
     @ValueSource(ints = {1, 7, 20, 40, 60, 80, 99, 100, 120, 160, 200, 400})
     void noLineIsWiderThanTheTerminal(int width) {
         TableLayout layout = TableLayout.of(Set.copyOf(Column.all()), ENTRIES, width, TableFormat.GPUS);
-        int gaps = Math.max(0, layout.slots().size() - 1) * TableLayout.gap(width);
+        int gaps = Math.max(0, layout.slots().size() - 1) * new TextTable(OptionalInt.of(width), false).gap();
         assertThat(layout.slots().stream().mapToInt(Slot::fullWidth).sum() + gaps)
                 .isLessThanOrEqualTo(width);
     }

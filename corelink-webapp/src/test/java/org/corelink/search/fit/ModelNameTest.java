@@ -3,7 +3,12 @@ package org.corelink.search.fit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -20,6 +25,8 @@ class ModelNameTest {
     @ParameterizedTest
     @CsvSource({
         "gemma3:27b, 17",
+        "llama3.3, 43",
+        "llama3.2, 2.0",
         "deepseek-r1:7b, 4.7",
         "deepseek-r1:671b, 404",
         "llama4:scout, 67",
@@ -67,7 +74,7 @@ class ModelNameTest {
 
     @Test
     void whatTheNameSaysIsReadAndTheRestIsGuessed() {
-        ModelSize size = ModelName.estimate("llama3.3:70b").getFirst();
+        ModelSize size = ModelName.estimate("unheard-of:70b").getFirst();
         assertThat(size.assumptions())
                 .filteredOn(each -> each.source().isRead())
                 .extracting(ModelSize.Assumption::name)
@@ -89,7 +96,19 @@ class ModelNameTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"llama3.3", "Hunyuan-A13B", "Qwen1.5-MoE-A2.7B", "/data/llama-8b", "3b-lab/chat", "0b", ""})
+    @ValueSource(
+            strings = {
+                "llama",
+                "phi4-tiny",
+                "Qwen/Qwen3",
+                "glm-4.7-flashx",
+                "Hunyuan-A13B",
+                "Qwen1.5-MoE-A2.7B",
+                "/data/llama-8b",
+                "3b-lab/chat",
+                "0b",
+                ""
+            })
     void namesWithoutATotalGetAQuestion(String name) {
         assertThat(ModelName.estimate(name)).isEmpty();
         assertThat(ModelName.question(name)).contains("How many parameters");
@@ -113,5 +132,48 @@ class ModelNameTest {
             }
         }
         assertThat(estimated).isPositive();
+    }
+
+    /** Writes the comparison to {@code target/caches-by-name.txt}. */
+    @Test
+    void nineOutOfTenCachesByNameAreWithinTenPercentOfPublishedFigures() throws IOException {
+        List<String> table = new ArrayList<>();
+        int close = 0;
+        for (String line : Files.readAllLines(Path.of("src/test/resources/fit/caches-by-name.tsv"))) {
+            if (!line.startsWith("#")) {
+                String[] row = line.split("\t", -1);
+                KvCache cache = ModelName.estimate(row[0]).getFirst().cache();
+                long tokens = Long.parseLong(row[2]);
+                double error =
+                        (cache.bytes(tokens + 128) - cache.bytes(tokens)) / 128 / 1_024 / Double.parseDouble(row[1])
+                                - 1;
+                assertThat(error).as(row[0]).isGreaterThan(-0.01);
+                close += error <= 0.1 ? 1 : 0;
+                table.add(String.format(Locale.ROOT, "%-48s %+5.1f%%", row[0], 100 * error));
+            }
+        }
+        Files.write(Path.of("target/caches-by-name.txt"), table);
+        assertThat(table).hasSize(40);
+        assertThat(close).isGreaterThanOrEqualTo(36);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        Qwen/Qwen3.5-27B                         | 48 recurrent + 16 GQA layers
+        qwen3_8b                                 | 36 GQA layers
+        Qwen2_5-1_5B                             | 28 GQA layers
+        deepseek-r1                              | 36 GQA layers
+        deepseek-ai/DeepSeek-R1                  | 61 MLA layers
+        deepseek-ai/DeepSeek-R1-Distill-Llama-8B | 32 GQA layers
+        glm-4.7-flash                            | 47 MLA layers
+        unsloth/GLM-4.5-Air-GGUF:Q4_K_M          | 46 GQA layers
+        phi4-mini                                | 32 GQA layers
+        llama4:scout                             | 36 sliding-window + 12 GQA layers
+        qwen3.9:32b                              | GQA in all layers
+        gemma3n:4b                               | GQA in all layers
+        llama3.2-vision:11b                      | GQA in all layers
+        """)
+    void familyIsOnlyRecognizedWithItsVersionAndSize(String name, String layout) {
+        assertThat(ModelName.estimate(name).getFirst().cache().layout()).isEqualTo(layout);
     }
 }

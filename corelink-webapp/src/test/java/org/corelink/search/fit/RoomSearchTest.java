@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
 import org.corelink.gossip.MemberState;
@@ -25,6 +26,7 @@ import org.corelink.node.reservation.ReservationReading;
 import org.corelink.shared.JsonObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class RoomSearchTest {
@@ -63,7 +65,7 @@ class RoomSearchTest {
     }
 
     private static RoomReport report(int gib, NodeView... nodes) {
-        RoomReport report = RoomReport.of(Views.view(1, nodes), (long) gib * GIB, true);
+        RoomReport report = RoomReport.of(Views.view(1, nodes), (long) gib * GIB, true, null);
         assertThat(RoomReport.read(JsonObject.read(report.toJson()))).isEqualTo(report);
         return report;
     }
@@ -76,13 +78,49 @@ class RoomSearchTest {
         assertThat(report(40, nodes).rooms())
                 .map(room -> room.host() + room.gpus())
                 .containsExactly("free[0]", "later[0]", "busy[0]", "later[1]");
-        assertThat(RoomReport.of(Views.view(1, nodes), 40L * GIB, false).rooms())
+        assertThat(RoomReport.of(Views.view(1, nodes), 40L * GIB, false, null).rooms())
                 .map(room -> room.host() + room.gpus())
                 .containsExactly("free[0]", "later[0]");
-        assertThat(RoomReport.of(Views.view(1, nodes[0]), 40L * GIB, false).reasons())
+        assertThat(RoomReport.of(Views.view(1, nodes[0]), 40L * GIB, false, null)
+                        .reasons())
                 .singleElement()
                 .asString()
                 .contains("none of it is available");
+    }
+
+    @Test
+    void ownReservedGpusComeFirst() {
+        ClusterView view = Views.view(1, node("free", gpu(80, 0)), reserved(node("own", gpu(48, 0), gpu(80, 0))));
+        assertThat(RoomReport.of(view, 40L * GIB, true, "anna").rooms())
+                .map(room -> room.place() + " " + room.notes())
+                .containsExactly("own GPU 0 uses your reservation", "free GPU 0 ");
+        assertThat(RoomReport.of(view, 40L * GIB, true, "ben").rooms())
+                .map(ModelRoom::place)
+                .containsExactly("free GPU 0", "own GPU 1");
+        assertThat(RoomReport.of(view, 100L * GIB, true, "anna").rooms())
+                .singleElement()
+                .matches(room -> room.from() == null && room.isOwn());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        gpt-oss:120b     | 128k | FITS    | It fits now on ws1 GPU 0.
+        llama3.3:70b     | 128k | NO      | It doesn't fit on any node
+        unheard-of:70b   | 128k | MAY_FIT | It may fit now on ws1 GPU 0. CoreLink doesn't know its layers, so it needs from 41 GB to 199 GB.
+        unheard-of:70b   | 32k  | MAY_FIT | It may fit now on ws1 GPU 0.
+        unheard-of:8b    | 8k   | FITS    | It fits now on ws1 GPU 0. CoreLink doesn't know its layers
+        unheard-of:400b  | 8k   | NO      | It doesn't fit on any node
+        Llama-3.3-70B    | 8k   | MAY_FIT | It may fit, depending on which version
+        """)
+    void noRestsOnNoGuess(String name, String context, FitAnswer.Verdict verdict, String headline)
+            throws InterruptedException {
+        ClusterView view = Views.view(1, node("ws1", gpu(80, 0)));
+        List<ModelSize> sizes = ModelName.estimate(name).stream()
+                .map(size -> size.with(ContextLength.parse(context).orElseThrow()))
+                .toList();
+        FitAnswer answer = FitAnswer.of(sizes, mib -> RoomReport.of(view, mib, true, null));
+        assertThat(answer.verdict()).isEqualTo(verdict);
+        assertThat(answer.headline()).startsWith(headline);
     }
 
     private static ModelRoom room(int gib, NodeView node) {

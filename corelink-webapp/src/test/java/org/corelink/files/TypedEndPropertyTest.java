@@ -1,4 +1,4 @@
-package org.corelink.feature.reservation;
+package org.corelink.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,8 +18,8 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
-import org.corelink.feature.reservation.ReservationEnd.After;
-import org.corelink.feature.reservation.ReservationEnd.At;
+import org.corelink.files.PeriodEnd.After;
+import org.corelink.files.PeriodEnd.At;
 
 /** Whatever is read is shown in words, which are read as the same end. */
 class TypedEndPropertyTest {
@@ -85,9 +85,11 @@ class TypedEndPropertyTest {
         assertReadAgain(new After(Duration.ofSeconds(seconds)), moment);
     }
 
-    private static void assertReadAgain(ReservationEnd end, Moment moment) {
+    private static void assertReadAgain(PeriodEnd end, Moment moment) {
         String words = end.text(moment.now(), moment.zone());
-        assertThat(TypedEnd.read(words, moment.now(), moment.zone())).as(words).isEqualTo(end);
+        assertThat(TypedEnd.EITHER.read(words, moment.now(), moment.zone(), TypedEnd.Limit.RESERVATION))
+                .as(words)
+                .isEqualTo(end);
     }
 
     /** Only the first of two equal times of a day is meant, if the clocks go back. */
@@ -101,7 +103,7 @@ class TypedEndPropertyTest {
         if (time.isAfter(moment.now())
                 && moment.zone().getOffset(local).equals(moment.zone().getOffset(time))) {
             String text = HABITS.get(habit).format(local);
-            assertThat(TypedEnd.read(text, moment.now(), moment.zone()))
+            assertThat(TypedEnd.EITHER.read(text, moment.now(), moment.zone(), TypedEnd.Limit.RESERVATION))
                     .as(text)
                     .isEqualTo(new At(time));
         }
@@ -113,9 +115,10 @@ class TypedEndPropertyTest {
             @ForAll("units") String unit,
             @ForAll("moments") Moment moment) {
         String text = tenths / 10 + "." + tenths % 10 + unit;
-        ReservationEnd end = TypedEnd.read(text, moment.now(), moment.zone());
+        PeriodEnd end = TypedEnd.EITHER.read(text, moment.now(), moment.zone(), TypedEnd.Limit.RESERVATION);
         assertThat(end).isEqualTo(new After(Duration.ofMinutes(6L * tenths)));
-        assertThat(TypedEnd.read(text.replaceFirst("\\.", ","), moment.now(), moment.zone()))
+        assertThat(TypedEnd.EITHER.read(
+                        text.replaceFirst("\\.", ","), moment.now(), moment.zone(), TypedEnd.Limit.RESERVATION))
                 .isEqualTo(end);
     }
 

@@ -1,35 +1,31 @@
-package org.corelink.feature.terminal;
+package org.corelink.cluster;
 
-import org.corelink.cluster.Row;
-import org.corelink.feature.terminal.StyledLine.Style;
 import org.corelink.gpu.Availability;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.shared.EnumWords;
 
 /** What a GPU on an online node is doing, in one word. */
-enum GpuStatus {
-    FREE('.', Style.GOOD),
-    BUSY('#', Style.PLAIN),
+public enum GpuStatus {
+    FREE('.'),
+    BUSY('#'),
     /** A process holds memory but puts no load on the GPU. */
-    HELD('h', Style.WARNING),
-    RESERVED('r', Style.BAR),
+    HELD('h'),
+    RESERVED('r'),
     /** A scheduler has given it to a job that isn't using it yet. */
-    ALLOCATED('r', Style.BAR),
-    MAINTENANCE('m', Style.FAINT),
-    FAULT('x', Style.BAD),
-    UNKNOWN('?', Style.FAINT);
+    ALLOCATED('r'),
+    MAINTENANCE('m'),
+    FAULT('x'),
+    UNKNOWN('?');
 
-    static final String LEGEND = ". free  # busy  h held  r reserved  m maint.  x fault  ? unknown";
+    public static final String LEGEND = ". free  # busy  h held  r reserved  m maint.  x fault  ? unknown";
 
     private final char tile;
-    private final Style style;
 
-    GpuStatus(char tile, Style style) {
+    GpuStatus(char tile) {
         this.tile = tile;
-        this.style = style;
     }
 
-    static GpuStatus of(Row row, Availability availability) {
+    public static GpuStatus of(Row row, Availability availability) {
         if (availability.has(Reason.FAULT)) {
             return FAULT;
         }
@@ -46,7 +42,7 @@ enum GpuStatus {
     }
 
     /** Unknown for a word of a later release. */
-    static GpuStatus parse(String word) {
+    public static GpuStatus parse(String word) {
         for (GpuStatus status : values()) {
             if (status.word().equals(word)) {
                 return status;
@@ -55,16 +51,12 @@ enum GpuStatus {
         return UNKNOWN;
     }
 
-    String word() {
+    public String word() {
         return EnumWords.of(this);
     }
 
     /** Stands for the GPU in a node's row. */
-    char tile() {
+    public char tile() {
         return tile;
-    }
-
-    Style style() {
-        return style;
     }
 }

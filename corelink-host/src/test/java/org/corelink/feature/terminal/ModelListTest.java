@@ -1,14 +1,21 @@
-package org.corelink.host.terminal;
+package org.corelink.feature.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.ZoneOffset;
 import java.util.List;
+import java.util.OptionalInt;
+import org.corelink.local.ClientTerminal;
 import org.corelink.shared.JsonObject;
 import org.junit.jupiter.api.Test;
 
 class ModelListTest {
+
+    private static final ClientTerminal PIPE =
+            new ClientTerminal(OptionalInt.empty(), false, ZoneOffset.UTC.getRules());
+
     private static List<String> lines(String models) {
-        return ModelList.lines(JsonObject.read("{\"models\":[" + models + "]}"));
+        return ModelList.lines(JsonObject.read("{\"models\":[" + models + "]}"), PIPE);
     }
 
     @Test
@@ -38,7 +45,7 @@ class ModelListTest {
             {"models":[{"name":"tiny","engine":"Ollama","host":"ws7","gpus":[],"use":"in use"}],
              "idleServers":[{"engine":"Ollama","host":"ws1","address":"http://10.0.0.1:11434/v1"}],
              "unlisted":[{"host":"ws7","count":72}]}
-            """)))
+            """), PIPE))
                 .containsExactly(
                         "tiny               ws7  Ollama  in use                   n/a",
                         "no model on a GPU  ws1  Ollama  loads models on request  http://10.0.0.1:11434/v1",

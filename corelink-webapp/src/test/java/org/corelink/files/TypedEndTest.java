@@ -1,4 +1,4 @@
-package org.corelink.feature.reservation;
+package org.corelink.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -21,7 +21,9 @@ class TypedEndTest {
     private static final Instant NOW = Instant.parse("2026-12-21T13:30:20Z");
 
     private static LocalDateTime end(String text, Instant now) {
-        Instant end = TypedEnd.read(text, now, BERLIN).from(now);
+        Instant end = TypedEnd.EITHER
+                .read(text, now, BERLIN, TypedEnd.Limit.RESERVATION)
+                .from(now);
         return LocalDateTime.ofInstant(end, BERLIN.getOffset(end)).withSecond(0);
     }
 
@@ -215,7 +217,9 @@ class TypedEndTest {
         """, delimiter = '|')
     void theClocksMayChangeBefore(LocalDateTime now, String text, double hours) {
         Instant start = now.atZone(ZoneId.of("Europe/Berlin")).toInstant();
-        assertThat(TypedEnd.read(text, start, BERLIN).from(start))
+        assertThat(TypedEnd.EITHER
+                        .read(text, start, BERLIN, TypedEnd.Limit.RESERVATION)
+                        .from(start))
                 .isEqualTo(start.plusSeconds(Math.round(hours * 3_600)));
     }
 
@@ -234,10 +238,13 @@ class TypedEndTest {
         """, delimiter = '|')
     void textWithSeveralMeaningsIsAnsweredWithThese(String text, String meanings) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> TypedEnd.read(text, NOW, BERLIN))
+                .isThrownBy(() -> TypedEnd.EITHER.read(text, NOW, BERLIN, TypedEnd.Limit.RESERVATION))
                 .withMessage("\"" + text + "\" is ambiguous. Use " + meanings);
         for (String meaning : meanings.split(" or ", -1)) {
-            assertThat(TypedEnd.read(meaning, NOW, BERLIN).text(NOW, BERLIN)).isEqualTo(meaning);
+            assertThat(TypedEnd.EITHER
+                            .read(meaning, NOW, BERLIN, TypedEnd.Limit.RESERVATION)
+                            .text(NOW, BERLIN))
+                    .isEqualTo(meaning);
         }
     }
 
@@ -264,7 +271,7 @@ class TypedEndTest {
             })
     void anythingElseIsRefusedWithTheValidForms(String text) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> TypedEnd.read(text, NOW, BERLIN))
+                .isThrownBy(() -> TypedEnd.EITHER.read(text, NOW, BERLIN, TypedEnd.Limit.RESERVATION))
                 .withMessage("\"" + text + "\" isn't a time. " + TypedEnd.FORMS);
     }
 
@@ -280,14 +287,59 @@ class TypedEndTest {
         """, delimiter = '|', quoteCharacter = '`')
     void endsThatAreOverOrTooFarAreNamed(String text, String message) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> TypedEnd.read(text, NOW, BERLIN))
+                .isThrownBy(() -> TypedEnd.EITHER.read(text, NOW, BERLIN, TypedEnd.Limit.RESERVATION))
                 .withMessageStartingWith(message);
     }
 
     @Test
     void minutesAreNeverTooFew() {
         Instant now = ZonedDateTime.parse("2026-12-21T10:00:59.500+01:00").toInstant();
-        int minutes = TypedEnd.read("8:00", now, BERLIN).minutes(now);
+        int minutes = TypedEnd.EITHER
+                .read("8:00", now, BERLIN, TypedEnd.Limit.RESERVATION)
+                .minutes(now);
         assertThat(now.plus(Duration.ofMinutes(minutes))).isAfterOrEqualTo("2026-12-22T07:00:00Z");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        FOR    | 02:00:00    | 2 h
+        FOR    | 9:30:00     | 9 h 30 min
+        FOR    | 18:00:00    | 18 h
+        FOR    | 48:00:00    | 2 d
+        FOR    | 1-12:00:00  | 1 d 12 h
+        FOR    | 1-12        | 1 d 12 h
+        FOR    | 2-0:30      | 2 d 30 min
+        FOR    | 13h30       | 13 h 30 min
+        FOR    | 18:00       | Mon 21 Dec 18:00
+        FOR    | until 18    | Mon 21 Dec 18:00
+        UNTIL  | 18          | Mon 21 Dec 18:00
+        UNTIL  | 02:00:00    | Tue 22 Dec 02:00
+        EITHER | 02:00:00    | Tue 22 Dec 02:00
+        EITHER | 1-02:00:00  | 1 d 2 h
+        EITHER | for 2:00:00 | 2 h
+        """)
+    void optionDecidesBetweenADurationAndATime(TypedEnd option, String text, String meaning) {
+        assertThat(option.read(text, NOW, BERLIN, TypedEnd.Limit.RESERVATION).text(NOW, BERLIN))
+                .isEqualTo(meaning);
+        // A queued command sends this text again after a restart.
+        assertThat(TypedEnd.FOR
+                        .read(meaning, NOW, BERLIN, TypedEnd.Limit.RESERVATION)
+                        .text(NOW, BERLIN))
+                .isEqualTo(meaning);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        FOR   | 30:00      | Use 1 d 6 h or 30 min
+        FOR   | 2:00       | 02:00 or 2 h
+        FOR   | 30         | Use 1 d 6 h or 30 min
+        UNTIL | 6          | 18:00 or Tue 22 Dec 06:00
+        FOR   | 8-00:00:00 | up to 7 days
+        FOR   | 00:00:00   | isn't a time
+        """)
+    void unclearValueOfAnOptionIsRefused(TypedEnd option, String text, String message) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> option.read(text, NOW, BERLIN, TypedEnd.Limit.RESERVATION))
+                .withMessageContaining(message);
     }
 }

@@ -1,21 +1,18 @@
-package org.corelink.feature.reservation;
+package org.corelink.files;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRules;
-import org.corelink.files.TypedDuration;
-import org.corelink.files.TypedTime;
-import org.corelink.node.reservation.ReservationRequest;
 
-/** When a reservation ends. */
-public sealed interface ReservationEnd {
+/** When a reservation or maintenance ends. */
+public sealed interface PeriodEnd {
     /** So long after its start. */
-    record After(Duration length) implements ReservationEnd {}
+    record After(Duration length) implements PeriodEnd {}
 
     /** At this time, whenever it starts. */
-    record At(Instant time) implements ReservationEnd {}
+    record At(Instant time) implements PeriodEnd {}
 
-    /** The end of a reservation that starts then. */
+    /** The end of a period that starts then. */
     default Instant from(Instant start) {
         return switch (this) {
             case After(Duration length) -> start.plus(length);
@@ -23,10 +20,10 @@ public sealed interface ReservationEnd {
         };
     }
 
-    /** Time from {@code now} until the end, rounded up to minutes; for a very long one, more than the longest reservation. */
+    /** Time from {@code now} until the end, rounded up to minutes. */
     default int minutes(Instant now) {
         Duration left = Duration.between(now, from(now)).plusMinutes(1).minusNanos(1);
-        return (int) Math.min(left.toMinutes(), ReservationRequest.MOST_MINUTES + 1L);
+        return Math.clamp(left.toMinutes(), Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
     /** In words that {@link TypedEnd} reads as this end alone: {@code 1 h 30 min}, {@code Fri 25 Dec 18:00}. */

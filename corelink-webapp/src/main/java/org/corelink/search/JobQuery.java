@@ -1,0 +1,54 @@
+package org.corelink.search;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.corelink.cluster.ClusterView;
+import org.jspecify.annotations.Nullable;
+
+/** A search for jobs. It has the grammar of a {@link Query}. Invalid text gives an {@link IllegalArgumentException} with a message for people. */
+public final class JobQuery {
+
+    private final List<List<Predicate<SearchedJob>>> alternatives;
+    private final JobQueryReader.Findings findings = new JobQueryReader.Findings();
+
+    private JobQuery(String text, @Nullable Set<String> labels, @Nullable String user) {
+        try {
+            alternatives = new JobQueryReader(QueryGrammar.withinLimit(text), labels, user, findings).alternatives();
+        } catch (QueryException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** @param user for whom {@code mine} stands; null for an API token */
+    public static JobQuery parse(String text, ClusterView view, @Nullable String user) {
+        return new JobQuery(text, text.isBlank() ? Set.of() : LabelQuery.keys(view), user);
+    }
+
+    /** Refuses only what is invalid in every cluster. */
+    public static JobQuery parse(String text) {
+        return new JobQuery(text, null, null);
+    }
+
+    /** As {@link Query#conversions}. */
+    public List<String> conversions() {
+        return List.copyOf(findings.conversions);
+    }
+
+    /** The items whose job matches. A word for GPUs, such as {@code hot}, is refused unless a job has it in a name. */
+    public <T> List<T> select(List<T> items, Function<T, SearchedJob> job) {
+        findings.refusals.forEach((word, refusal) -> {
+            if (items.stream().map(job).noneMatch(JobQueryReader.text(word))) {
+                throw new IllegalArgumentException(refusal);
+            }
+        });
+        return items.stream()
+                .filter(item -> alternatives.isEmpty() || matches(job.apply(item)))
+                .toList();
+    }
+
+    private boolean matches(SearchedJob job) {
+        return alternatives.stream().anyMatch(terms -> terms.stream().allMatch(term -> term.test(job)));
+    }
+}
