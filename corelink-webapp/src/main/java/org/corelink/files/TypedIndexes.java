@@ -2,7 +2,7 @@ package org.corelink.files;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,7 +17,7 @@ public final class TypedIndexes {
 
     /** The numbers in order, each once; empty if the text is no such list. */
     public static Optional<List<Integer>> parse(String text) {
-        SortedSet<Integer> indexes = new TreeSet<>();
+        Set<Integer> indexes = new TreeSet<>();
         for (String part : text.split(",", -1)) {
             Matcher range = RANGE.matcher(part.strip());
             int first = range.matches() ? Integer.parseInt(range.group(1)) : -1;

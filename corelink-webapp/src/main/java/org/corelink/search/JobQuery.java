@@ -21,7 +21,7 @@ public final class JobQuery {
         }
     }
 
-    /** @param user for whom {@code mine} stands; null for an API token */
+    /** Reads a search for a cluster. {@code mine} stands for the user, who is null for an API token. */
     public static JobQuery parse(String text, ClusterView view, @Nullable String user) {
         return new JobQuery(text, text.isBlank() ? Set.of() : LabelQuery.keys(view), user);
     }

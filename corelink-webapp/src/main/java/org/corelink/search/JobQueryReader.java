@@ -289,7 +289,8 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
             holds = actual -> operator.holds(actual, bound);
         }
         DoublePredicate test = holds;
-        return job -> job.measure(measure) instanceof Double actual && test.test(actual);
+        return job ->
+                Optional.ofNullable(job.measure(measure)).filter(test::test).isPresent();
     }
 
     /** A condition on the job's GPUs or nodes. */

@@ -26,7 +26,7 @@ public record FitAnswer(
         RoomReport find(long mib) throws E, InterruptedException;
     }
 
-    /** @param sizes the readings of a name, the likeliest first */
+    /** The answer for the readings of a name, the likeliest first. */
     public static <E extends Exception> FitAnswer of(List<ModelSize> sizes, Rooms<E> rooms)
             throws E, InterruptedException {
         List<FitAnswer> alternatives = new ArrayList<>();
