@@ -121,6 +121,22 @@ class ContainerOwnerIT {
     }
 
     @Test
+    void dockerKnowsTheResultOfAContainerThatEndedWhileTheServerWasDown() throws IOException {
+        host.runAs(
+                "anna",
+                RUN + "--detach --name unseen --label corelink.user=anna" + IMAGE
+                        + " sh -c 'until [ -e /go ]; do sleep 1; done; exit 3'");
+        onGpu("unseen", "anna");
+        await(() -> assertThat(host.api("jobs?q=running+user:anna").get("jobs")).hasSize(1));
+        String id = host.api("jobs?q=running+user:anna").at("/jobs/0/shortId").asText();
+        host.run("systemctl stop corelink; docker exec unseen sh -c ': >/go'; docker wait unseen");
+        host.gpus().clear(0);
+        host.restartCoreLink();
+        await(() ->
+                assertThat(host.api("jobs?q=id:" + id).at("/jobs/0").toString()).contains("\"failed\"", "exit code 3"));
+    }
+
+    @Test
     void matchingDockerRunIsShownAsAGuess() throws IOException {
         host.spawn("ben", RUN + "--name bens" + IMAGE);
         host.spawn("anna", RUN + "--rm --name=annas --env A=1" + IMAGE + " idle 600");

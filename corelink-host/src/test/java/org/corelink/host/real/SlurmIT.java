@@ -134,6 +134,32 @@ class SlurmIT {
         assertMatchesSlurm(0);
     }
 
+    /** None of these jobs has a process on a GPU, so only Slurm knows their results. */
+    @Test
+    void jobsHaveSlurmsNamesAndResults() throws IOException {
+        configure(true, "");
+        String wait = " --gres=gpu:1 --wrap 'until [ -e /tmp/go ]; do sleep 0.2; done; ";
+        slurm.sbatch("anna", "-J 'ok | 1'" + wait + "exit 0'");
+        slurm.sbatch("anna", "-J error" + wait + "exit 3'");
+        slurm.sbatch("anna", "-J crash" + wait + "kill -SEGV $$'");
+        String cancelled = slurm.sbatch("anna", "-J unwanted --gres=gpu:1" + SCRIPT);
+        assertMatchesSlurm(4);
+        host.run("touch /tmp/go; scancel " + cancelled);
+        await(() -> assertThat(host.api("jobs")
+                        .get("jobs")
+                        .valueStream()
+                        .map(job -> String.join(
+                                " ",
+                                job.path("name").asText(),
+                                job.path("state").asText(),
+                                job.path("resultSource").asText(),
+                                job.path("detail").asText())))
+                .anyMatch(job -> job.matches("ok \\| 1 finished slurm .*"))
+                .anyMatch(job -> job.matches("error failed slurm .*exit code 3.*"))
+                .anyMatch(job -> job.matches("crash failed slurm .*SIGSEGV.*"))
+                .anyMatch(job -> job.matches("unwanted stopped slurm .*cancel.*")));
+    }
+
     @Test
     void arraysShardsAndSuspendedJobs() throws IOException {
         configure(true, "");
