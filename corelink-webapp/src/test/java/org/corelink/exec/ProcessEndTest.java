@@ -1,8 +1,7 @@
 package org.corelink.exec;
 
-import org.junit.jupiter.api.io.TempDir;
-import static org.corelink.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.testing.Eventually.eventually;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.OutputStream;
@@ -12,6 +11,7 @@ import java.util.OptionalInt;
 import org.corelink.linux.ProcFiles;
 import org.corelink.testing.OldKernel;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,28 +38,29 @@ class ProcessEndTest {
                 input.write('\n');
             }
             process.waitFor();
-// An event can arrive a moment after the exit.
-eventually(() -> assertThat(end.status()).isPresent());
-return end.status();
+            // An event can arrive a moment after the exit.
+            eventually(() -> assertThat(end.status()).isPresent());
+            return end.status();
         }
     }
 
-@ParameterizedTest
-@CsvSource({"exit 3, 768", "exit 0, 0", "kill -SEGV $$, 11", "sh -c false; exit 0, 0", "exec sh -c false, 256"})
-void anOldKernelSendsAnEvent(String command, int status) {
-    assumeTrue(ProcessEnd.hasExitEvents(), "the host's namespaces, and root before Linux 6.6");
+    @ParameterizedTest
+    @CsvSource({"exit 3, 768", "exit 0, 0", "kill -SEGV $$, 11", "sh -c false; exit 0, 0", "exec sh -c false, 256"})
+    void anOldKernelSendsAnEvent(String command, int status) {
+        assumeTrue(ProcessEnd.hasExitEvents(), "the host's namespaces, and root before Linux 6.6");
 
-    assertThat(OldKernel.call(() -> statusOf(command))).hasValue(status);
-}
+        assertThat(OldKernel.call(() -> statusOf(command))).hasValue(status);
+    }
 
-/** A JVM exits from another thread than its first, after others have returned 0. */
-@Test
-void processWithThreadsHasItsOwnStatus(@TempDir Path directory) {
-    assumeTrue(ProcessEnd.hasExitEvents(), "the host's namespaces, and root before Linux 6.6");
-    Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+    /** A JVM exits from another thread than its first, after others have returned 0. */
+    @Test
+    void processWithThreadsHasItsOwnStatus(@TempDir Path directory) {
+        assumeTrue(ProcessEnd.hasExitEvents(), "the host's namespaces, and root before Linux 6.6");
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
 
-    assertThat(OldKernel.call(() -> statusOf("exec " + java + " -cp " + directory + " Missing 2>/dev/null"))).hasValue(256);
-}
+        assertThat(OldKernel.call(() -> statusOf("exec " + java + " -cp " + directory + " Missing 2>/dev/null")))
+                .hasValue(256);
+    }
 
     @Test
     void aProcessThatDoesNotExistHasNone() {

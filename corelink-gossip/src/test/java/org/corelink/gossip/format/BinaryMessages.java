@@ -1,6 +1,5 @@
 package org.corelink.gossip.format;
 
-import org.corelink.gossip.format.Message.Direct;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -17,6 +16,7 @@ import org.corelink.gossip.format.Message.Ack;
 import org.corelink.gossip.format.Message.Beat;
 import org.corelink.gossip.format.Message.BucketDigest;
 import org.corelink.gossip.format.Message.Claim;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Hello;
 import org.corelink.gossip.format.Message.HelloAck;
@@ -81,7 +81,8 @@ public final class BinaryMessages {
                         .ofMaxSize(6)
                         .map(relayed -> new Update(origin, relayed)),
                 Arbitraries.integers().between(0, GroupKey.EPOCHS - 1).map(epoch -> new KeyNotice(origin, epoch)),
-                payloads(1, Note.MAX_BYTES).map(text -> new Note(origin, text)), payloads(1, Direct.MAX_BYTES).map(data -> new Direct(origin, data)));
+                payloads(1, Note.MAX_BYTES).map(text -> new Note(origin, text)),
+                payloads(1, Direct.MAX_BYTES).map(data -> new Direct(origin, data)));
     }
 
     private Arbitrary<Heartbeat> heartbeats() {

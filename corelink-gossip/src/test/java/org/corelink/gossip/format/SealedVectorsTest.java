@@ -1,6 +1,5 @@
 package org.corelink.gossip.format;
 
-import org.corelink.gossip.format.Message.Direct;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -26,6 +25,7 @@ import org.corelink.gossip.format.Message.Ack;
 import org.corelink.gossip.format.Message.Beat;
 import org.corelink.gossip.format.Message.BucketDigest;
 import org.corelink.gossip.format.Message.Claim;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Hello;
 import org.corelink.gossip.format.Message.HelloAck;
@@ -145,7 +145,7 @@ class SealedVectorsTest {
         messages.put("update", new Update(origin, List.of(new Update.Relayed(address(), heartbeat.reading()))));
         messages.put("key-notice", new KeyNotice(origin, 8));
         messages.put("note", new Note(origin, heartbeat.reading()));
-messages.put("direct", new Direct(origin, heartbeat.reading()));
+        messages.put("direct", new Direct(origin, heartbeat.reading()));
         return messages;
     }
 

@@ -63,7 +63,7 @@ final class Lan {
         final List<MembershipEvent> events = new ArrayList<>();
         final List<Received> notes = new ArrayList<>();
         final List<Received> direct = new ArrayList<>();
-final GossipAgent agent;
+        final GossipAgent agent;
 
         private Node(GossipConfig config, Identity identity, InetAddress address) {
             this.identity = identity;
@@ -102,10 +102,10 @@ final GossipAgent agent;
                     notes.add(new Received(from, text));
                 }
 
-@Override
-public void onDirect(NodeId from, Payload data) {
-direct.add(new Received(from, data));
-}
+                @Override
+                public void onDirect(NodeId from, Payload data) {
+                    direct.add(new Received(from, data));
+                }
             };
         }
 

@@ -1,15 +1,15 @@
 package org.corelink.gossip.net;
 
-import org.corelink.gossip.GossipNode;
-import org.corelink.gossip.NodeId;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.corelink.gossip.GossipNode;
 import org.corelink.gossip.MessageType;
 import org.corelink.gossip.Mode;
+import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
 import org.corelink.gossip.format.Message.Note;
 import org.junit.jupiter.api.Test;
@@ -56,23 +56,23 @@ class NoteTest {
     }
 
     @Test
-void directMessageOfTheLargestSizeReachesOnlyItsMember() {
-    Lan.Node first = start("first", Mode.SEALED);
-    Lan.Node second = start("second", Mode.SEALED);
-    Lan.Node third = start("third", Mode.SEALED);
-    lan.pass(3_000);
-    Payload data = Payload.of(new byte[GossipNode.MAX_DIRECT_BYTES]);
+    void directMessageOfTheLargestSizeReachesOnlyItsMember() {
+        Lan.Node first = start("first", Mode.SEALED);
+        Lan.Node second = start("second", Mode.SEALED);
+        Lan.Node third = start("third", Mode.SEALED);
+        lan.pass(3_000);
+        Payload data = Payload.of(new byte[GossipNode.MAX_DIRECT_BYTES]);
 
-    first.agent.sendTo(second.identity.id(), data);
-    first.agent.sendTo(new NodeId("0123456789abcdef"), data);
-    lan.pass(20);
+        first.agent.sendTo(second.identity.id(), data);
+        first.agent.sendTo(new NodeId("0123456789abcdef"), data);
+        lan.pass(20);
 
-    assertThat(second.direct).containsExactly(new Lan.Received(first.identity.id(), data));
-    assertThat(third.direct).isEmpty();
-    assertThat(first.agent.counters().sent()).containsEntry(MessageType.DIRECT, 1L);
-}
+        assertThat(second.direct).containsExactly(new Lan.Received(first.identity.id(), data));
+        assertThat(third.direct).isEmpty();
+        assertThat(first.agent.counters().sent()).containsEntry(MessageType.DIRECT, 1L);
+    }
 
-@Test
+    @Test
     void openNodesSendNone() {
         Lan.Node first = start("first", Mode.OPEN);
         Lan.Node second = start("second", Mode.OPEN);

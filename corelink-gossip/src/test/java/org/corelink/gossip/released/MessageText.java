@@ -1,6 +1,5 @@
 package org.corelink.gossip.released;
 
-import org.corelink.gossip.format.Message.Direct;
 import java.util.HexFormat;
 import java.util.stream.Collectors;
 import org.corelink.gossip.Hearing;
@@ -12,6 +11,7 @@ import org.corelink.gossip.format.Message.BucketDigest;
 import org.corelink.gossip.format.Message.Claim;
 import org.corelink.gossip.format.Message.DigestRequest;
 import org.corelink.gossip.format.Message.DigestResponse;
+import org.corelink.gossip.format.Message.Direct;
 import org.corelink.gossip.format.Message.Heartbeat;
 import org.corelink.gossip.format.Message.Hello;
 import org.corelink.gossip.format.Message.HelloAck;
@@ -58,7 +58,7 @@ final class MessageText {
             case Update update -> text(update);
             case KeyNotice notice -> "epoch=" + notice.epoch();
             case Note note -> "text=" + hex(note.text());
-case Direct direct -> "data=" + hex(direct.data());
+            case Direct direct -> "data=" + hex(direct.data());
         };
     }
 

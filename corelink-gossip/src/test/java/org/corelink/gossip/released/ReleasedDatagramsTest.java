@@ -128,8 +128,11 @@ class ReleasedDatagramsTest {
             }
         }
         assertThat(types)
-                .isEqualTo(EnumSet.complementOf(
-                        EnumSet.of(MessageType.DIGEST_REQUEST, MessageType.DIGEST_RESPONSE, MessageType.NOTE, MessageType.DIRECT)));
+                .isEqualTo(EnumSet.complementOf(EnumSet.of(
+                        MessageType.DIGEST_REQUEST,
+                        MessageType.DIGEST_RESPONSE,
+                        MessageType.NOTE,
+                        MessageType.DIRECT)));
     }
 
     /** Their consoles warn about rejected datagrams, so an application must not send notes to them. */
