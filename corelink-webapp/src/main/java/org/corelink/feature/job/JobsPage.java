@@ -254,7 +254,7 @@ public class JobsPage {
     /** The key of the text for a table without rows. */
     public String getEmptyText() {
         if (!getSearch().isBlank()) {
-            return "empty.search";
+            return fault.isEmpty() ? "empty.search" : "empty.invalid";
         }
         return "empty."
                 + Optional.of(state)
