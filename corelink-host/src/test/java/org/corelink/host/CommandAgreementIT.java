@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.corelink.feature.reservation.ReservationSyntax;
+import org.corelink.files.TypedDuration;
 import org.corelink.host.release.Shell;
 import org.corelink.local.CommandSyntax;
 import org.corelink.testing.NeedsPrograms;
@@ -38,6 +39,7 @@ class CommandAgreementIT {
 
     private static final String USER = AdministratorAccount.NAME;
     private static final String REFUSED = "refused";
+    private static final String AMBIGUOUS = "is ambiguous. Use 1 d 6 h or 30 min";
     private static final String SERVER = "https://localhost:8443";
 
     @TempDir
@@ -86,7 +88,10 @@ class CommandAgreementIT {
 
     /** The body, the status, and curl's exit code. */
     private static String http(String path, String... options) throws IOException, InterruptedException {
-        String cookies = folder.resolve("cookies").toString();
+        // The API refuses changes in a session.
+        String cookies = path.startsWith("/api/")
+                ? "/dev/null"
+                : folder.resolve("cookies").toString();
         List<String> command = new ArrayList<>(List.of(
                 "curl",
                 "-sk",
@@ -163,7 +168,11 @@ class CommandAgreementIT {
         String token = all("name=\"token\" value=\"([^\"]+)\"", http("/nodes/" + node));
         Instant start = Instant.now();
         List<String> replies = new ArrayList<>();
-        replies.add(bash("run --for " + typed + " -- true"));
+        assertThat(bash("run --for " + typed + " -- true"))
+                .contains(
+                        minutes < 0
+                                ? AMBIGUOUS
+                                : "held for " + TypedDuration.text(Duration.ofMinutes(minutes)) + " at most");
         replies.add(api("reservations", "--data", "node=" + node + "&gpus=1&until=for+" + typed));
         bash("release --gpu 1");
         replies.add(http(
@@ -186,8 +195,7 @@ class CommandAgreementIT {
                         .map(zone -> LocalTime.ofInstant(end, zone).toString().substring(0, 5)))
                 .toArray(String[]::new);
         assertThat(replies)
-                .allSatisfy(reply -> assertThat(reply)
-                        .containsAnyOf(minutes < 0 ? new String[] {"is ambiguous. Use 1 d 6 h or 30 min"} : ends));
+                .allSatisfy(reply -> assertThat(reply).containsAnyOf(minutes < 0 ? new String[] {AMBIGUOUS} : ends));
         eventually(() ->
                 assertThat(found("\"gpu\":([0-9])", bash("nodes --json free"))).isEqualTo("0 1"));
     }

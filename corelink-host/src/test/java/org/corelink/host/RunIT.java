@@ -199,7 +199,9 @@ class RunIT {
             assertThat(corelink("drain", "--json"))
                     .contains("\"maintenance\":true")
                     .doesNotContain("until");
-            assertThat(corelink("drain", "--for", "soon")).contains("--for 4h").endsWith("\n2");
+            assertThat(corelink("drain", "--for", "soon"))
+                    .contains("\"soon\" isn't a time", "or 2h")
+                    .endsWith("\n2");
             assertThat(queued.isAlive()).isTrue();
         } finally {
             assertThat(corelink("undrain")).endsWith(" is back in service.\n0");

@@ -9,12 +9,20 @@ import org.corelink.host.terminal.ClusterSource;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.host.terminal.Top;
+import org.corelink.local.CommandException;
 
 /** {@code corelink top}: shows the cluster live in the terminal. */
 final class TopCommand extends NodesCommand {
 
     TopCommand() {
         super(TerminalSyntax.TOP);
+    }
+
+    /** Only {@code --nodes} has a table of its own for the flag form. */
+    @Override
+    void read() throws CommandException {
+        isFlagForm = false;
+        super.read();
     }
 
     @Override
