@@ -90,7 +90,7 @@ class StalledJobIT {
         keyboard.leave(Keys.ENTER);
         assertThat(text(".problems strong")).matches("Stalled since .*\\. 11 of 12 GPUs are waiting\\.");
         assertThat(text(".problems .next")).startsWith("Check the job's log to see why the process exited");
-        assertThat(browser.is(".power .stop")).isTrue();
+        assertThat(browser.is(".job-chart .stop")).isTrue();
     }
 
     @Test
