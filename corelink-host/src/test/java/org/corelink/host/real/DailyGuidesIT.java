@@ -85,7 +85,7 @@ class DailyGuidesIT {
         ws1.spawn(USER, command("jobs.md", "Run a job"));
         try {
             await(() -> assertThat(ws1.runAs(USER, "cat gpus")).matches("\\d,\\d"));
-            await(() -> assertThat(ws1.runAs(USER, "corelink jobs mine")).contains(USER, "Held by corelink run"));
+            await(() -> assertThat(ws1.runAs(USER, "corelink jobs mine")).contains("running", USER, "train.py"));
         } finally {
             ws1.runAs(USER, "touch done");
         }
