@@ -302,7 +302,11 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
             // Such as llama3:70b.
             return text(condition);
         }
-        if (!isColumn && !isLabel && labels != null) {
+        if (!isColumn && labels == null) {
+            // Only the cluster can tell a label such as "mode" from a misspelled column.
+            return _ -> true;
+        }
+        if (!isColumn && !isLabel) {
             throw new QueryException(
                     start,
                     "Can't search jobs by \"" + key + "\". " + KEYS

@@ -89,6 +89,13 @@ class JobListTest {
                 .isThrownBy(() -> SampleJobs.mixed().search(search, "ben", ClusterView.EMPTY));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"mode=train", "models:llm", "users!=staff"})
+    void labelThatResemblesAColumnIsOnlyRefusedByAClusterWithoutIt(String search) {
+        assertThat(JobQuery.parse(search).conversions()).isEmpty();
+        assertThatIllegalArgumentException().isThrownBy(() -> JobQuery.parse(search, ClusterView.EMPTY, null));
+    }
+
     @Test
     void longSearchIsRefused() {
         assertThatIllegalArgumentException()
