@@ -24,7 +24,8 @@ public sealed interface LocalCommand {
             } catch (CommandArguments.UnknownOptionException e) {
                 return LocalReply.notUnderstood();
             } catch (CommandException e) {
-                return new LocalReply(e.code(), "", String.valueOf(e.getMessage())).withPrintableError();
+                return LocalReply.failure(e.code(), String.valueOf(e.getMessage()))
+                        .withPrintableError();
             }
         });
     }

@@ -2,6 +2,7 @@ package org.corelink.host.cli;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.OptionalInt;
 import org.corelink.feature.terminal.NodeList;
 import org.corelink.feature.terminal.NodesOptions;
@@ -27,8 +28,9 @@ class NodesCommand extends ClusterCommand {
     @Override
     void read() throws CommandException {
         options = NodesOptions.of(arguments, isFlagForm);
-        if (!options.faults().isEmpty()) {
-            throw CommandException.usage(options.faults().getFirst());
+        List<String> faults = options.faults();
+        if (!faults.isEmpty()) {
+            throw CommandException.usage(faults.getFirst());
         }
     }
 

@@ -39,10 +39,10 @@ public record ModelRoom(
                 json.requiredText("host"),
                 json.list("gpus", Long.class).stream().map(Long::intValue).toList(),
                 json.text("from").map(Instant::parse).orElse(null),
-                Boolean.TRUE.equals(json.fields().get("shared")),
-                Boolean.TRUE.equals(json.fields().get("uneven")),
+                json.flag("shared"),
+                json.flag("uneven"),
                 json.number("migInstance").map(Long::intValue).orElse(null),
-                Boolean.TRUE.equals(json.fields().get("own")));
+                json.flag("own"));
     }
 
     ModelRoom asOwn() {
