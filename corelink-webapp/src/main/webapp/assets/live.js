@@ -10,6 +10,7 @@ const TRANSPORTS = ['websocket', 'sse', 'long-polling'];
 const CONNECT_TIMEOUT_MS = 5_000;
 const OLD_MS = 5_000; // the server sends at least every 3 s
 const SILENCE_MS = 10_000; // then the page connects again
+const LATE_MS = 2_000;
 const RETRY_MS = [1_000, 2_000, 4_000, 8_000, 15_000];
 const MAX_RECENT = 64;
 
@@ -203,8 +204,12 @@ function converse(transport) {
       }
       badge.dataset.transport = transport;
       lastMessageAt = performance.now();
+      let checkedAt = lastMessageAt;
       watchdog = setInterval(() => {
-        const silence = performance.now() - lastMessageAt;
+        // After the page itself was busy, messages can still be waiting behind this timer.
+        const wasBusy = !document.hidden && performance.now() - checkedAt > LATE_MS;
+        checkedAt = performance.now();
+        const silence = wasBusy ? 0 : checkedAt - lastMessageAt;
         if (silence > OLD_MS) setBadge('lost');
         if (silence > SILENCE_MS) end();
       }, 1_000);

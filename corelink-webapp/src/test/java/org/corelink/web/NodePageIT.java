@@ -144,6 +144,7 @@ class NodePageIT extends SharedConsole {
         browser.await(
                 "old values", () -> text("#connection").matches("disconnected, last update \\d\\d:\\d\\d:\\d\\d"));
         assertThat(browser.find("#node").getCssValue("filter")).contains("grayscale");
+        assertThat(axe.findings(browser)).isEmpty();
         browser.run("window.fetch = window.connected");
         refresh();
         browser.await("new values", () -> text("#connection").equals("live"));
