@@ -228,7 +228,7 @@ class CommandAgreementIT {
         Shell.run(
                 "bash",
                 "-c",
-                "mkdir -p $1/lib && cp -r $0/bin $1 && cp $0/lib/{local,run} $1/lib",
+                "mkdir -p $1/lib && cp -r $0/bin $1 && cp $0/lib/{local,run*,ssh,steps} $1/lib",
                 image.toString(),
                 scripts.toString());
         for (String line : List.of(
@@ -244,10 +244,28 @@ class CommandAgreementIT {
         }
         for (CommandSyntax.Option option : ReservationSyntax.RUN.options()) {
             for (String name : option.names()) {
-                String value = Map.of("N", "1", "SEARCH", "h200", "DURATION", "1h", "TIME", "'tomorrow 9:00'")
+                String value = Map.of(
+                                "N",
+                                "1",
+                                "SEARCH",
+                                "h200",
+                                "DURATION",
+                                "1h",
+                                "TIME",
+                                "'tomorrow 9:00'",
+                                "NAME",
+                                "x",
+                                "FILE",
+                                "/dev/null",
+                                "NODE",
+                                "any")
                         .getOrDefault(option.label(), "");
-                eventually(() -> assertThat(Shell.run(host.in(
-                                List.of("bash", "-c", scripts + "/bin/corelink run " + name + " " + value + " true"))))
+                eventually(() -> assertThat(Shell.run(host.in(List.of(
+                                "bash",
+                                "-c",
+                                "XDG_STATE_HOME=" + folder + " " + scripts + "/bin/corelink run "
+                                        + (List.of("--output", "--json").contains(name) ? "-d " : "") + name + " "
+                                        + value + " true"))))
                         .as(name)
                         .endsWith("\n0"));
             }

@@ -148,7 +148,7 @@ class RunIT {
     void reservedGpusGoToTheirOwnersJobsUntilTheyAreReleased() throws Exception {
         awaitFreeGpus();
         assertThat(corelink("reserve", "--gpu", "5,6", "--for", "2h"))
-                .contains("Reserved GPUs 5, 6 on ", "export CUDA_DEVICE_ORDER=PCI_BUS_ID CUDA_VISIBLE_DEVICES=5,6\n")
+                .contains("Reserved GPUs 5, 6 on ", "corelink run -n 2 --search gpu=5,6\n")
                 .endsWith("\n0");
         assertThat(run("2", "printenv", "CUDA_VISIBLE_DEVICES")).endsWith("5,6\n0");
         assertThat(corelink("release")).startsWith("Released GPUs 5, 6 on ").endsWith("\n0");

@@ -18,6 +18,7 @@ public record ProcessEnd(long pid, int descriptor) implements AutoCloseable {
     /** {@code PIDFD_GET_INFO} of {@code linux/pidfd.h}. */
     private static final long GET_INFO = 0xC040_FF0BL;
 
+    private static final int POLLIN = 1;
     private static final int INFO_BYTES = 64;
     private static final int EXIT_STATUS = 60;
 
@@ -28,6 +29,17 @@ public record ProcessEnd(long pid, int descriptor) implements AutoCloseable {
     public static ProcessEnd of(long pid) {
         ExitEvents.ofThisHost().watch(pid);
         return new ProcessEnd(pid, LibC.call("syscall", PIDFD_OPEN, pid, 0));
+    }
+
+    /** Returns when the process has exited; false if the kernel can't tell. */
+    public static boolean await(long pid) {
+        int descriptor = LibC.call("syscall", PIDFD_OPEN, pid, 0);
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment request = arena.allocateFrom(ValueLayout.JAVA_INT, descriptor, POLLIN);
+            return descriptor >= 0 && LibC.call("poll", request.address(), 1, -1) > 0;
+        } finally {
+            LibC.call("close", descriptor);
+        }
     }
 
     /** Whether this process can get exit events, which it needs before Linux 6.15. */

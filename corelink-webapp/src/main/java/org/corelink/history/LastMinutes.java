@@ -29,7 +29,6 @@ import org.corelink.node.Detail.Outage.Symptom;
 import org.corelink.node.LegacyText;
 import org.corelink.node.NodeState;
 import org.corelink.node.label.Label;
-import org.corelink.node.label.MaintenanceTime;
 import org.corelink.node.label.RestartNotice;
 import org.corelink.node.machine.PreviousBoot;
 import org.corelink.problem.Problem;
@@ -214,7 +213,7 @@ public final class LastMinutes {
     }
 
     private static boolean isShared(Label label) {
-        return !label.name().equals(RestartNotice.LABEL) && !label.name().equals(MaintenanceTime.LABEL);
+        return !label.name().equals(RestartNotice.LABEL) && !Label.isOfMaintenance(label.name());
     }
 
     private static Neighbors neighbors(List<NodeView> nodes, String label, boolean offline) {

@@ -32,10 +32,16 @@ public record JobLabels(
     public enum Starter {
         /** A call of {@code corelink run}. */
         RUN,
+        /** The same with {@code --detach}. */
+        DETACHED,
         /** A Slurm job's allocation. */
         SLURM,
         /** A launcher that was found through its GPU processes. */
-        OTHER
+        OTHER;
+
+        public boolean isRun() {
+            return this == RUN || this == DETACHED;
+        }
     }
 
     /** Thousands of records have the same few texts. */

@@ -77,13 +77,19 @@ public record JobRecord(
 
     public record WorkerExit(int gpu, ExitReason reason, Instant time) {}
 
-    /** The command line and working directory. They can hold secrets, so they stay on the node. Either is empty if unknown. */
-    public record JobCommand(String line, String directory) {
+    /**
+     * These can hold secrets, so they stay on the node. Each is empty if unknown.
+     *
+     * @param log the file with the output of a detached job
+     */
+    public record JobCommand(String line, String directory, String log) {
+        public static final int MAX_LOG_LENGTH = 1_000;
         private static final int MAX_LENGTH = 400;
 
         public JobCommand {
             line = PrintableText.clean(line, MAX_LENGTH);
             directory = PrintableText.clean(directory, MAX_LENGTH).intern();
+            log = PrintableText.clean(log, MAX_LOG_LENGTH);
         }
     }
 

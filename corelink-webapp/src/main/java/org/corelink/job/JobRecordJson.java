@@ -61,7 +61,9 @@ public final class JobRecordJson {
         writeShared(json, job);
         JobCommand command = job.command();
         if (command != null) {
-            json.requiredText("command", command.line()).text("directory", command.directory());
+            json.requiredText("command", command.line())
+                    .text("directory", command.directory())
+                    .text("log", command.log());
         }
     }
 
@@ -138,7 +140,10 @@ public final class JobRecordJson {
                 result(json.object("result")),
                 summary(json.object("summary")),
                 json.text("command")
-                        .map(line -> new JobCommand(line, json.text("directory").orElse("")))
+                        .map(line -> new JobCommand(
+                                line,
+                                json.text("directory").orElse(""),
+                                json.text("log").orElse("")))
                         .orElse(null));
     }
 

@@ -39,7 +39,7 @@ public final class RootProcesses {
             var _ = ProcFiles.entries(table.proc(), "*");
         }
         scans = (scans + 1) % SCANS_UNTIL_RECHECK;
-        others.retainAll(scans == 0 ? Set.of() : Set.copyOf(processes));
+        others.retainAll(scans == 0 ? Set.of() : new HashSet<>(processes));
         List<LinuxProcess> found = new ArrayList<>();
         for (LinuxProcess process : processes) {
             if (!others.contains(process) && names.matcher(process.name()).matches() && isRootOnHost(process)) {

@@ -30,4 +30,9 @@ public record Caller(long uid, String user, Set<Role> roles, boolean ownsServer,
     public String person() {
         return sudoUser.orElse(user);
     }
+
+    /** The server's own user can also change its roles. */
+    public boolean isAdmin() {
+        return isRoot() || ownsServer || roles.contains(Role.ADMIN);
+    }
 }

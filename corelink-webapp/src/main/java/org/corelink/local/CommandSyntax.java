@@ -14,6 +14,9 @@ public record CommandSyntax(
 
     public static final Option JSON = Option.flag("--json", "Print JSON.");
 
+    /** Marks a command that another node has sent over SSH. It must not go any further. */
+    public static final Option FORWARDED = Option.flag("--forwarded", "");
+
     /** What follows an option. */
     public enum Arity {
         NONE,
@@ -62,7 +65,7 @@ public record CommandSyntax(
         }
 
         boolean isSearch() {
-            return label.equals("SEARCH");
+            return label.endsWith("SEARCH");
         }
     }
 

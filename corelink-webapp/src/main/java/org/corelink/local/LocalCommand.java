@@ -18,7 +18,16 @@ public sealed interface LocalCommand {
     }
 
     static LocalCommand forViewers(String name, CommandSyntax syntax, ParsedHandler handler) {
-        return forViewers(name, request -> {
+        return forViewers(name, parsing(syntax, handler));
+    }
+
+    /** A declared command for every identified caller. The handler decides what the caller may do. */
+    static LocalCommand forAnyone(CommandSyntax syntax, ParsedHandler handler) {
+        return forAnyone(syntax.verb(), parsing(syntax, handler));
+    }
+
+    private static Handler parsing(CommandSyntax syntax, ParsedHandler handler) {
+        return request -> {
             try {
                 return handler.run(request, CommandArguments.parse(syntax, request.arguments()));
             } catch (CommandArguments.UnknownOptionException e) {
@@ -27,7 +36,7 @@ public sealed interface LocalCommand {
                 return LocalReply.failure(e.code(), String.valueOf(e.getMessage()))
                         .withPrintableError();
             }
-        });
+        };
     }
 
     /** A command for every identified caller. The handler decides what the caller may do. */
@@ -58,7 +67,7 @@ public sealed interface LocalCommand {
         LocalReply run(LocalRequest request, CommandArguments arguments) throws CommandException, InterruptedException;
     }
 
-    /** Runs on a thread of its own, for as long as the client waits. */
+    /** Runs on a thread of its own, and hands the connection over if the client has to wait. */
     @FunctionalInterface
     interface QueueHandler {
         void serve(LocalConnection connection) throws IOException, InterruptedException;

@@ -5,16 +5,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcFiles;
 import org.corelink.linux.RunningProcess;
 import org.corelink.linux.SocketTable;
 import org.corelink.shared.Impure;
@@ -27,50 +25,20 @@ public final class LocalConnection {
 
     static final int MAX_FIELD_BYTES = 16_384;
 
-    private static final int ESTABLISHED = 1;
-
     private final Socket socket;
     private final InputStream input;
     private final SocketTable.Row peer;
-    private final ArrivalOrder order;
-    private final long number;
+
     private final long deadlineNanos = System.nanoTime() + REQUEST_TIMEOUT.toNanos();
+    private boolean isHandedOver;
 
-    /** @throws IOException if no process on this node has the other end */
-    LocalConnection(Socket socket, ArrivalOrder order, long number) throws IOException {
+    /** {@code peer} is the client's socket. */
+    LocalConnection(Socket socket, SocketTable.Row peer) throws IOException {
         this.socket = socket;
-        this.order = order;
-        this.number = number;
+        this.peer = peer;
         socket.setTcpNoDelay(true);
-        setTimeout(REQUEST_TIMEOUT);
+        socket.setSoTimeout((int) REQUEST_TIMEOUT.toMillis());
         input = new BufferedInputStream(socket.getInputStream());
-        peer = findPeer(socket);
-    }
-
-    /** Only an established connection certainly belongs to a process. The kernel shows closed ones as root's. */
-    private static SocketTable.Row findPeer(Socket socket) throws IOException {
-        String ends = " %s %s "
-                .formatted(
-                        tableAddress((InetSocketAddress) socket.getRemoteSocketAddress()),
-                        tableAddress((InetSocketAddress) socket.getLocalSocketAddress()));
-        // The kernel can skip a row if other connections close while the table is being read.
-        for (int attempt = 0; attempt < 3; attempt++) {
-            Optional<SocketTable.Row> found = ProcFiles.read(LinuxProcess.PROC.resolve("net/tcp"))
-                    .lines()
-                    .filter(line -> line.contains(ends))
-                    .flatMap(line -> SocketTable.parse(line).stream())
-                    .filter(row -> row.state() == ESTABLISHED && row.inode() != 0)
-                    .findFirst();
-            if (found.isPresent()) {
-                return found.get();
-            }
-        }
-        throw new IOException("the client has disconnected");
-    }
-
-    private static String tableAddress(InetSocketAddress end) {
-        byte[] address = end.getAddress().getAddress();
-        return "%02X%02X%02X%02X:%04X".formatted(address[3], address[2], address[1], address[0], end.getPort());
     }
 
     /** The uid of the client's socket. */
@@ -93,28 +61,19 @@ public final class LocalConnection {
         return Byte.toUnsignedInt(socket.getLocalAddress().getAddress()[3]);
     }
 
-    /** When the client connected, as time since boot. No two connections have the same. */
-    public Duration arrival() {
-        return Duration.of(number, ChronoUnit.MICROS);
+    /** Keeps the connection open after its handler has returned. The caller must close it. */
+    public SocketChannel handOver() {
+        isHandedOver = true;
+        return socket.getChannel();
     }
 
-    /** Waits until all clients that connected earlier have called {@link #letNextProceed}. */
-    public void awaitTurn() throws InterruptedException {
-        order.await(number);
-    }
-
-    public void letNextProceed() {
-        order.leave(number);
+    boolean isHandedOver() {
+        return isHandedOver;
     }
 
     /** What the client sends, from its first field on. */
     public InputStream input() {
         return input;
-    }
-
-    /** Limits each read from {@link #input}. */
-    public void setTimeout(Duration timeout) throws IOException {
-        socket.setSoTimeout((int) timeout.toMillis());
     }
 
     /** The next field, which stays in the input. */
@@ -125,7 +84,7 @@ public final class LocalConnection {
         return field;
     }
 
-    String readField() throws IOException {
+    public String readField() throws IOException {
         ByteArrayOutputStream field = new ByteArrayOutputStream();
         for (int next = input.read(); next != 0; next = input.read()) {
             if (next < 0 || field.size() == MAX_FIELD_BYTES || System.nanoTime() - deadlineNanos > 0) {
@@ -136,7 +95,7 @@ public final class LocalConnection {
         return field.toString(StandardCharsets.UTF_8);
     }
 
-    long readNumber() throws IOException {
+    public long readNumber() throws IOException {
         String field = readField();
         if (!field.matches("[0-9]{1,9}")) {
             throw new IOException("invalid request");

@@ -26,6 +26,9 @@ public record LocalReply(int exitCode, String output, String error) {
     /** The server accepted the connection but didn't reply. */
     public static final int NO_RESPONSE = 106;
 
+    /** The output has {@link ClientSteps}. */
+    static final int STEPS = 107;
+
     private static final int MAX_LINE = 4_000;
 
     /** Whether the command has run. If not, another way to the server may still work. */

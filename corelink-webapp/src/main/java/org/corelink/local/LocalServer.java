@@ -17,11 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
 import org.corelink.auth.AccessDecision;
-import org.corelink.files.BlockingThreads;
+import org.corelink.exec.TcpConnections;
+import org.corelink.linux.SocketTable;
 import org.corelink.shared.Impure;
 
 /**
@@ -42,18 +41,15 @@ public final class LocalServer implements Closeable {
     private static final int QUEUE_ADDRESS = 1;
     private static final String QUEUE_QUESTION = "corelink-has-queue-1";
     private static final int LAST_ADDRESS = 254;
-    private static final int MAX_CONNECTIONS = 1_000;
+    private static final int BACKLOG = 4_096;
     private static final Duration RETRY = Duration.ofSeconds(5);
-
-    /** The longest time that a silent client delays those that connected after it. */
-    private static final Duration ORDER_TIMEOUT = Duration.ofSeconds(3);
 
     private final Map<String, LocalCommand> commands;
     private final CommandProtocol protocol;
     private final boolean hasQueue;
-    private final ArrivalOrder order = new ArrivalOrder(ORDER_TIMEOUT);
+
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
-    private final ExecutorService clients = BlockingThreads.upTo(MAX_CONNECTIONS, "local-command");
+    private final UserThreads clients = new UserThreads();
     private final Thread listener;
     private volatile boolean isClosed;
 
@@ -113,7 +109,7 @@ public final class LocalServer implements Closeable {
                     ServerSocketChannel.open(StandardProtocolFamily.INET).socket();
             open.add(socket);
             try {
-                socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0." + lastByte), PORT), MAX_CONNECTIONS);
+                socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0." + lastByte), PORT), BACKLOG);
                 return Optional.of(socket);
             } catch (IOException e) {
                 release(socket);
@@ -179,25 +175,21 @@ public final class LocalServer implements Closeable {
             return;
         }
         open.add(client);
-        if (isClosed || open.size() > MAX_CONNECTIONS) {
-            release(client);
-            return;
-        }
-        long number = order.arrive();
-        try {
-            clients.execute(() -> serve(client, number));
-        } catch (RejectedExecutionException e) {
-            // The server is stopping.
+        Optional<SocketTable.Row> peer =
+                TcpConnections.find((InetSocketAddress) client.getRemoteSocketAddress(), (InetSocketAddress)
+                        client.getLocalSocketAddress());
+        if (isClosed || peer.isEmpty() || !clients.execute(peer.get().uid(), () -> serve(client, peer.get()))) {
             release(client);
         }
     }
 
-    private void serve(Socket client, long number) {
+    private void serve(Socket client, SocketTable.Row peer) {
+        LocalConnection connection = null;
         try {
-            LocalConnection connection = new LocalConnection(client, order, number);
+            connection = new LocalConnection(client, peer);
             String greeting = connection.peekField();
             if (greeting.equals(CommandProtocol.GREETING)) {
-                connection.letNextProceed();
+
                 protocol.serve(connection);
             } else if (greeting.equals(QUEUE_QUESTION)) {
                 connection.send(hasQueue ? "yes" : "no");
@@ -209,8 +201,11 @@ public final class LocalServer implements Closeable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            order.leave(number);
-            release(client);
+            if (connection != null && connection.isHandedOver()) {
+                open.remove(client);
+            } else {
+                release(client);
+            }
         }
     }
 
@@ -227,7 +222,7 @@ public final class LocalServer implements Closeable {
     public void close() {
         isClosed = true;
         listener.interrupt();
-        clients.shutdown();
+
         open.forEach(this::release);
     }
 }

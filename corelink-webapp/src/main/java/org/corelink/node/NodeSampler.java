@@ -65,6 +65,12 @@ public final class NodeSampler implements AutoCloseable {
         LockSupport.unpark(thread);
     }
 
+    /** Reads the GPUs now, however recent their last sample is. Any thread. */
+    public void sampleGpus() {
+        watch.askGpus();
+        LockSupport.unpark(thread);
+    }
+
     /** Ends the long pause between two samples if somebody has begun to watch. Any thread. */
     public void lookForViewers() {
         if (watch.hasNewViewer()) {

@@ -44,10 +44,15 @@ final class SamplingCycle {
     private final FreeGpu free = new FreeGpu();
 
     private volatile boolean askAll;
+    private volatile boolean askGpus;
     private volatile boolean isChanged;
     private volatile boolean isQuick;
 
     private @Nullable GpuMemory memory;
+
+    /** When the GPUs were asked out of turn; null once that sample is published. */
+    private @Nullable Long urgentNanos;
+
     private @Nullable Activity activity;
     private @Nullable Timed<NodeState> published;
 
@@ -93,6 +98,11 @@ final class SamplingCycle {
         askAll = true;
     }
 
+    /** The GPUs are read as soon as they aren't being read, and that sample is published even if nothing has changed. Any thread. */
+    void askGpus() {
+        askGpus = true;
+    }
+
     /** The next cycle publishes what the console has changed, without asking any source for that. Any thread. */
     void onChange() {
         isChanged = true;
@@ -106,7 +116,10 @@ final class SamplingCycle {
         }
         boolean watched = sources.watched().getAsBoolean();
         boolean quick = watched || Objects.requireNonNull(activity).isWithin(SamplerTiming.LIVELY, nowNanos);
-        boolean isRequested = askAll || isChanged;
+        Timed<GpuSample> latest = gpus.newest();
+        boolean isUrgent = urgentNanos != null && latest != null && latest.nanos() - urgentNanos >= 0;
+        urgentNanos = isUrgent ? null : urgentNanos;
+        boolean isRequested = askAll || isChanged || isUrgent;
         isChanged = false;
         isQuick = quick;
         long due = ask(nowNanos, quick ? timing.interval() : timing.idleInterval());
@@ -127,7 +140,7 @@ final class SamplingCycle {
         NodeState state = compose(memory.at(nowNanos), nowNanos);
         activity = Objects.requireNonNull(activity).after(state, nowNanos);
         // Who watches sees how old the readings are, also of a node on which nothing changes.
-        publish(new Timed<>(state, nowNanos), watched ? timing.interval() : idleRefresh());
+        publish(new Timed<>(state, nowNanos), isUrgent ? Duration.ZERO : watched ? timing.interval() : idleRefresh());
         // The new state can be the begin of a lively time.
         return activity.isWithin(SamplerTiming.LIVELY, nowNanos)
                 ? Math.min(due, nowNanos + timing.interval().toNanos())
@@ -156,6 +169,11 @@ final class SamplingCycle {
             for (PolledSource<?> source : all) {
                 source.expire(nowNanos, timing.interval());
             }
+        }
+        if (askGpus && !gpus.isBusy()) {
+            askGpus = false;
+            urgentNanos = nowNanos;
+            gpus.expire(nowNanos, Duration.ZERO);
         }
         long soonest = interval.toNanos();
         for (PolledSource<?> source : List.of(gpus, links, host)) {

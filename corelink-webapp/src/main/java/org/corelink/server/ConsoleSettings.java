@@ -8,6 +8,7 @@ import org.corelink.auth.LoginLinkMode;
 import org.corelink.gpu.ProcessKindRule;
 import org.corelink.history.readings.EnergyPrice;
 import org.corelink.history.readings.HistorySize;
+import org.corelink.job.QueueOrder;
 import org.corelink.node.clock.NtpServer;
 import org.corelink.node.label.Label;
 import org.corelink.shared.PrintableText;
@@ -78,6 +79,15 @@ public record ConsoleSettings(
                 description = "Track GPU time per user, and share users and processes with an encrypted cluster:"
                         + " yes or no (default: ${DEFAULT-VALUE}).")
         boolean people,
+
+        @ConsoleOption(
+                name = "--queue-order",
+                value = "ORDER",
+                standard = "fair",
+                description =
+                        "Who gets the next free GPU: fair for the waiting user who holds the fewest, or fifo for the"
+                                + " oldest job (default: ${DEFAULT-VALUE}).")
+        QueueOrder queueOrder,
 
         @ConsoleOption(
                 name = "--history-size",

@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.admin.AdminCommand;
 import org.corelink.api.Route;
+import org.corelink.auth.AuditLog;
+import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.cluster.ClusterState.FoundProblem;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
@@ -22,6 +24,7 @@ import org.corelink.feature.alert.Alerts;
 import org.corelink.feature.difference.Differences;
 import org.corelink.feature.display.Displays;
 import org.corelink.feature.ending.Ending;
+import org.corelink.feature.ending.JobKiller;
 import org.corelink.feature.event.Events;
 import org.corelink.feature.find.Find;
 import org.corelink.feature.job.JobFeature;
@@ -67,8 +70,16 @@ record Features(List<Feature> all) {
         Optional<JobRecorder> recorder = config.settings().people()
                 ? Optional.of(console.run(new JobRecorder(config.data(), console.find(KernelLog.class))))
                 : Optional.empty();
+        Reserving reserving = new Reserving(
+                console,
+                config.data(),
+                recorder,
+                config.settings().queueOrder(),
+                accounts,
+                node::publish,
+                node::sampleGpus);
         return new Features(Stream.of(
-                        new Reserving(console, config.data(), recorder, accounts, node::publish),
+                        reserving,
                         jobs(console, config, recorder),
                         new JobLoadFeature(
                                 () -> recorder.map(JobRecorder::launchers).orElse(List.of())),
@@ -85,7 +96,17 @@ record Features(List<Feature> all) {
                                 new Differences(config.data(), console.get(ReadingRecorder.class)::recent)),
                         console.add(
                                 Sites.class, Sites.start(config.data(), console.get(FolderWatch.class), console::view)),
-                        new Ending(console, recorder),
+                        new Ending(
+                                console,
+                                console.add(
+                                        JobKiller.class,
+                                        new JobKiller(
+                                                recorder,
+                                                console.find(ProcessEnder.class),
+                                                reserving::cancel,
+                                                console.get(JobTracker.class),
+                                                console::view,
+                                                console.get(AuditLog.class)))),
                         console.add(
                                 Models.class,
                                 new Models(

@@ -9,6 +9,7 @@ import org.corelink.console.Console;
 import org.corelink.console.Encryption;
 import org.corelink.feature.alert.AlertService;
 import org.corelink.feature.alert.OwnCertificate;
+import org.corelink.feature.ending.JobKiller;
 import org.corelink.feature.event.CardStore;
 import org.corelink.feature.terminal.ServerFacts;
 import org.corelink.feature.terminal.ServerFacts.Launch;
@@ -59,6 +60,7 @@ final class LocalWiring {
                         () -> console.get(AlertService.class).list(),
                         () -> console.get(CardStore.class).records(),
                         () -> console.get(JobTracker.class),
+                        console.get(JobKiller.class),
                         request -> console.get(Api.class).answer(request)));
     }
 

@@ -173,6 +173,14 @@ final class OwnNode {
         }
     }
 
+    /** Reads the GPUs now. */
+    void sampleGpus() {
+        NodeSampler running = sampler;
+        if (running != null) {
+            running.sampleGpus();
+        }
+    }
+
     LabelWatch labels() {
         return labels;
     }

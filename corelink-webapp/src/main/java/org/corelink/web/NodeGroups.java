@@ -45,7 +45,7 @@ record NodeGroups(String label) {
         return view.nodes().stream()
                 .flatMap(node -> node.state().host().system().labels().stream())
                 .map(Label::name)
-                .filter(name -> !name.equals(Label.MAINTENANCE) && !name.equals(Label.ENERGY_PRICE))
+                .filter(name -> !Label.isOfMaintenance(name) && !name.equals(Label.ENERGY_PRICE))
                 .distinct()
                 .sorted()
                 .toList();

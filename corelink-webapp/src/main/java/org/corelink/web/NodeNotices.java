@@ -58,9 +58,12 @@ public class NodeNotices {
         return Optional.ofNullable(nodes.get(id))
                 .flatMap(node -> node.maintenance(now))
                 .map(maintenance -> maintenance
-                        .plannedEnd()
-                        .map(end -> Labels.text("maintenance.until", Quantity.time(end)))
-                        .orElseGet(() -> Labels.text("maintenance.open")))
+                                .plannedEnd()
+                                .map(end -> Labels.text("maintenance.until", Quantity.time(end)))
+                                .orElseGet(() -> Labels.text("maintenance.open"))
+                        + (maintenance.reason().isEmpty()
+                                ? ""
+                                : " " + Labels.text("maintenance.reason", maintenance.reason())))
                 .orElse("");
     }
 

@@ -229,7 +229,7 @@ public class NodePage {
     public List<LabelLink> getLabels() {
         return node().state().host().system().labels().stream()
                 // The page has a notice for maintenance.
-                .filter(label -> !label.name().equals(Label.MAINTENANCE))
+                .filter(label -> !Label.isOfMaintenance(label.name()))
                 .map(LabelLink::of)
                 .toList();
     }

@@ -254,7 +254,7 @@ class StartPageIT {
         browser.await("the answer", () -> !browser.is("#reserve[open]"));
         assertThat(browser.find("#reserved [role=status]").getText()).contains(" on " + node, " until ", "08:00");
         assertThat(browser.find("#reserved pre").getText())
-                .matches("ssh " + node + "\nexport .*_VISIBLE_DEVICES=\\d,\\d");
+                .matches("ssh -t " + node + " corelink run -n 2 --search gpu=\\d,\\d");
         browser.picture(Path.of("target", "screenshots", "reserved.png"));
         browser.open("nodes/" + node);
         eventually(() -> assertThat(browser.texts("#reservations li"))

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.cli.PortOptions.ConsolePortOption;
+import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.local.CommandArguments;
 import org.corelink.local.CommandException;
@@ -110,7 +111,8 @@ class ClusterCommand extends HostCommand {
     }
 
     @Override
-    ExitCode run(CommandContext context) throws ConsoleException, IOException, StoreException, InterruptedException {
+    ExitCode run(CommandContext context)
+            throws ConsoleException, DockerException, IOException, StoreException, InterruptedException {
         return new ClusterAccess(context).runLocally(port.number, syntax.verb(), typed);
     }
 }

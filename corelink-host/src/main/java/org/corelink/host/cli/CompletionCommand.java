@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** {@code corelink completion}: prints a script that completes commands, options and node names in bash and zsh. */
+/** {@code corelink completion}: prints a script that completes commands, options, node names and job IDs in bash and zsh. */
 @Command(
         description = "To turn on completion, add the example to your ~/.bashrc or ~/.zshrc.",
         footer = "source <(corelink completion)")
@@ -27,7 +27,8 @@ final class CompletionCommand extends HostCommand {
         fi
         # Sets options, and argument to what the command takes. Fails if $1 is not a command.
         _corelink_command() {
-            case ${1#--} in
+            [ "$1" != --wait ] || return 1
+                case ${1#--} in
         @COMMANDS@
                 help) options='' argument='all @VERBS@' ;;
                 version) options='' argument=:none ;;
@@ -81,7 +82,8 @@ final class CompletionCommand extends HostCommand {
             done < <(
                 case $value in
                     :none) ;;
-                    :node) @NODES@ </dev/null 2>/dev/null | grep -x '[A-Za-z0-9._-]*' ;;
+                    :node) @CORELINK@ nodes --names </dev/null 2>/dev/null | grep -x '[A-Za-z0-9._-]*' ;;
+                    :job) @CORELINK@ jobs mine --json </dev/null 2>/dev/null | grep -o '"shortId":"[A-Za-z0-9._/-]*"' | cut -d'"' -f4 ;;
                     :interface) command ls /sys/class/net ;;
                     :command) compgen -c -- "$current" ;;
                     *) printf '%s\\n' "$value" | tr ' ' '\\n' ;;
@@ -98,13 +100,15 @@ final class CompletionCommand extends HostCommand {
                         Stream.of(Invocation.HELP, Invocation.VERSION))
                 .toList();
         Stream<String> flags = Stream.concat(
-                Arrays.stream(Subcommand.values()).flatMap(command -> command.verbs().stream()),
+                Arrays.stream(Subcommand.values())
+                        .filter(Subcommand::hasFlagForm)
+                        .flatMap(command -> command.verbs().stream()),
                 Stream.of(Invocation.HELP, Invocation.VERSION));
         SCRIPT.replace("@COMMANDS@", commandCases())
                 .replace("@VALUES@", valueCases())
                 .replace("@VERBS@", String.join(" ", verbs))
                 .replace("@FLAGS@", flags.map("--"::concat).collect(Collectors.joining(" ")))
-                .replace("@NODES@", "\"${COMP_WORDS[0]/#\\~/$HOME}\" nodes --names")
+                .replace("@CORELINK@", "\"${COMP_WORDS[0]/#\\~/$HOME}\"")
                 .lines()
                 .forEach(context.terminal()::print);
         return ExitCode.DONE;
@@ -146,12 +150,14 @@ final class CompletionCommand extends HostCommand {
             case "--gossip" -> "unencrypted mixed encrypted";
             case "--tls-min" -> "1.2 1.3";
             case "--people" -> "yes no";
+            case "--queue-order" -> "fair fifo";
             case "--login-links" -> "auto yes no";
             case "--interface" -> ":interface";
             case "--ntp-server" -> ":none";
             default ->
                 switch (argument.paramLabel()) {
                     case "NODE", "HOST", "HOST[:PORT]", "SEARCH" -> ":node";
+                    case "ID", "ID|SEARCH" -> ":job";
                     case "FILE", "DIR", "MODEL" -> ":file";
                     default -> ":none";
                 };

@@ -18,7 +18,8 @@ final class HelpText {
     static final int WIDTH = 80;
     static final String TAGLINE = "CoreLink shows the GPUs in your cluster, who's using them, and what's wrong.";
     static final String FLAG_FORMS =
-            "Every command also works as a flag, such as --serve or --nodes. The encrypt command is also called seal.";
+            "Every command but wait and kill also works as a flag, such as --serve or --nodes. The encrypt command is"
+                    + " also called seal.";
 
     private static final int VERB_WIDTH = 16;
     private static final int OPTION_WIDTH = 24;

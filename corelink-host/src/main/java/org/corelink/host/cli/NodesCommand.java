@@ -8,6 +8,7 @@ import org.corelink.feature.terminal.NodeList;
 import org.corelink.feature.terminal.NodesOptions;
 import org.corelink.feature.terminal.NodesOptions.Output;
 import org.corelink.host.certificates.CertificateStore.StoreException;
+import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.terminal.ClusterSource;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Terminal;
@@ -35,7 +36,8 @@ class NodesCommand extends ClusterCommand {
     }
 
     @Override
-    ExitCode run(CommandContext context) throws ConsoleException, IOException, StoreException, InterruptedException {
+    ExitCode run(CommandContext context)
+            throws ConsoleException, DockerException, IOException, StoreException, InterruptedException {
         if (options.output() == Output.NAMES) {
             return super.run(context);
         }

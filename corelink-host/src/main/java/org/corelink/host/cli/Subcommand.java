@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.corelink.feature.reservation.ReservationSyntax;
+import org.corelink.feature.terminal.JobSyntax;
 import org.corelink.feature.terminal.TerminalSyntax;
 import org.corelink.local.CommandSyntax;
 import picocli.CommandLine;
@@ -23,7 +24,7 @@ enum Subcommand {
     START("start", Group.CONTAINER, "Start CoreLink in a container, now and at every boot", StartCommand::new),
     STOP("stop", Group.CONTAINER, "Stop the container", StopCommand::new),
     RESTART("restart", Group.CONTAINER, "Restart the container and wait until it's ready", RestartCommand::new),
-    LOGS("logs", Group.CONTAINER, "Print the container's log", () -> new LogsCommand(false)),
+
     LOGS_FOLLOW("logs-follow", Group.CONTAINER, "Follow the container's log until Ctrl-C", () -> new LogsCommand(true)),
     BUILD("build", Group.CONTAINER, "Build the container image", BuildCommand::new),
 
@@ -35,6 +36,9 @@ enum Subcommand {
     FITS("fits", Group.CLUSTER, "Find nodes with enough free GPU memory for a model", FitsCommand::new),
 
     RUN(ReservationSyntax.RUN, Group.GPUS, RunCommand::new),
+    LOGS(JobSyntax.LOGS, Group.GPUS, () -> new JobControlCommand(JobSyntax.LOGS)),
+    WAIT(JobSyntax.WAIT, Group.GPUS, () -> new JobControlCommand(JobSyntax.WAIT)),
+    KILL(JobSyntax.KILL, Group.GPUS, () -> new JobControlCommand(JobSyntax.KILL)),
     RESERVE(ReservationSyntax.RESERVE, Group.GPUS),
     RELEASE(ReservationSyntax.RELEASE, Group.GPUS),
 
@@ -112,7 +116,7 @@ enum Subcommand {
 
     /** The command for a flag such as {@code --serve}. */
     static Optional<Subcommand> ofFlag(String word) {
-        return word.startsWith("--") ? ofVerb(word.substring(2)) : Optional.empty();
+        return word.startsWith("--") ? ofVerb(word.substring(2)).filter(Subcommand::hasFlagForm) : Optional.empty();
     }
 
     static Stream<Subcommand> of(Group group) {
@@ -133,7 +137,16 @@ enum Subcommand {
 
     /** All names of this command, starting with {@link #verb}. */
     List<String> verbs() {
-        return this == SEAL ? List.of(verb, "seal") : List.of(verb);
+        return switch (this) {
+            case SEAL -> List.of(verb, "seal");
+            case KILL -> List.of(verb, "cancel");
+            default -> List.of(verb);
+        };
+    }
+
+    /** {@code --wait} is an option of {@code may-restart}. */
+    boolean hasFlagForm() {
+        return this != WAIT && this != KILL;
     }
 
     Group group() {

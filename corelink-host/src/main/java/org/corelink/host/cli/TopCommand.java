@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.corelink.feature.terminal.NodesOptions;
 import org.corelink.feature.terminal.TerminalSyntax;
 import org.corelink.host.certificates.CertificateStore.StoreException;
+import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.machine.InterruptOnSignal;
 import org.corelink.host.terminal.ClusterSource;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
@@ -26,7 +27,8 @@ final class TopCommand extends NodesCommand {
     }
 
     @Override
-    ExitCode run(CommandContext context) throws ConsoleException, IOException, StoreException, InterruptedException {
+    ExitCode run(CommandContext context)
+            throws ConsoleException, DockerException, IOException, StoreException, InterruptedException {
         Terminal terminal = context.terminal();
         if (options.output() == NodesOptions.Output.JSON) {
             return super.run(context);

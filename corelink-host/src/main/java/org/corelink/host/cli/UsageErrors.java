@@ -58,9 +58,9 @@ final class UsageErrors {
                     case "watch", "monitor", "htop", "nvtop", "nvitop" -> "For a live view, run 'corelink top'.";
                     case "exec", "submit", "srun", "sbatch" -> "To run a command on free GPUs, use 'corelink run'.";
                     case "alloc", "salloc", "book", "lock" -> "To reserve GPUs, use 'corelink reserve'.";
-                    case "unreserve", "unlock", "cancel", "scancel" ->
-                        "To release a reservation, use 'corelink release'.";
-                    case "kill" -> "To kill a job, open the Jobs tab in the web UI. 'corelink login' prints a link.";
+                    case "unreserve", "unlock" -> "To release a reservation, use 'corelink release'.";
+                    case "scancel", "qdel", "bkill" -> "To kill or cancel a job, use 'corelink kill'.";
+                    case "log", "tail" -> "To read a job's output, use 'corelink logs'.";
                     case "info", "alerts", "health" -> "For an overview with active alerts, run 'corelink status'.";
                     case "up", "daemon", "server" ->
                         "'corelink serve' runs CoreLink in the foreground, and 'corelink start' runs it in Docker.";

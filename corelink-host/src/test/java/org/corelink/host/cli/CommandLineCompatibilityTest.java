@@ -181,7 +181,8 @@ class CommandLineCompatibilityTest {
     }
 
     private static Stream<String> spellings(Subcommand command) {
-        return command.verbs().stream().flatMap(verb -> Stream.of(verb, "--" + verb));
+        return command.verbs().stream()
+                .flatMap(verb -> command.hasFlagForm() ? Stream.of(verb, "--" + verb) : Stream.of(verb));
     }
 
     private void addOption(OptionSpec option) {

@@ -57,7 +57,7 @@ class HelpTextTest {
     void helpForACommandFitsAndHasValidExamples(Subcommand command) {
         List<String> lines = printed("help " + command.verb());
         assertThat(lines)
-                .isEqualTo(printed("--" + command.verb() + " --help"))
+                .isEqualTo(printed((command.hasFlagForm() ? "--" : "") + command.verb() + " --help"))
                 .allMatch(each -> each.length() <= 80)
                 .noneMatch(each -> each.contains("${") || each.contains("%n"));
         assertThat(lines.getFirst()).startsWith("Usage: ./corelink " + command.verb());

@@ -14,7 +14,10 @@ class InvocationTest {
         for (String verb : command.verbs()) {
             assertThat(Invocation.of(List.of(verb))).isEqualTo(new Invocation(List.of(command), List.of(), false));
             assertThat(Invocation.of(List.of("--" + verb)))
-                    .isEqualTo(new Invocation(List.of(command), List.of(), true));
+                    .isEqualTo(
+                            command.hasFlagForm()
+                                    ? new Invocation(List.of(command), List.of(), true)
+                                    : new Invocation(List.of(), List.of("--" + verb), false));
         }
     }
 

@@ -23,8 +23,8 @@ class ShellDocumentsTest {
     /** The words are split as bash splits them, and the cursor is at the end of the last one. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        logs                         | logs logs-follow
-        --logs                       | --logs --logs-follow
+        logs                         | logs-follow logs
+        --logs                       | --logs-follow --logs
         enc                          | encrypt
         --sea                        | --seal
         help a                       | all agent

@@ -29,6 +29,7 @@ import org.corelink.feature.usage.UsageReports;
 import org.corelink.files.FolderWatch;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.node.alert.AlertCopy;
 import org.corelink.node.alert.AlertReading;
@@ -70,6 +71,7 @@ public final class AlertService implements AutoCloseable {
     private final Options options;
     private final Supplier<ClusterView> views;
     private final JobTracker runs;
+    private final RecentSweeps sweeps;
     private final SettingsCopy file;
     private final Deliveries deliveries;
     private final ReportSender reports;
@@ -90,6 +92,7 @@ public final class AlertService implements AutoCloseable {
     private AlertService(
             Options options, Supplier<ClusterView> views, JobTracker runs, UsageReports usage, Runnable publish) {
         this.runs = runs;
+        sweeps = new RecentSweeps(runs);
         this.options = options;
         this.views = views;
         file = new SettingsCopy(options.data().resolve(FILE));
@@ -244,10 +247,13 @@ public final class AlertService implements AutoCloseable {
     private void sendPersonal(Result result, ClusterView view, AlertSettings settings, Moment now) {
         Optional<Channel> mail =
                 settings.channels(Channel.Type.USER_MAIL).stream().findFirst();
-        List<Personal> present = new PersonalMessages(view, runs.runs(), runs.ended(), users::isSent)
+        List<JobStatus> ended = runs.ended();
+        List<Personal> present = new PersonalMessages(
+                        view, runs.runs(), ended, sweeps.of(ended, now.time()), users::isSent)
                 .all(
                         result.alerts(),
-                        node -> mail.isPresent() ? result.isSender() : isForTerminals(node, result, view, now));
+                        node -> mail.isPresent() ? result.isSender() : isForTerminals(node, result, view, now),
+                        now.time());
         users.due(present, view, now).forEach(message -> deliver(message, mail, settings));
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -24,7 +25,9 @@ import org.corelink.files.ShellWord;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
 import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.Suspect;
 import org.corelink.node.reservation.Reservation;
@@ -39,9 +42,11 @@ import org.corelink.problem.DetailText;
  *
  * @param runs of now
  * @param ended runs that have ended a short time ago
+ * @param sweeps those with a job that has ended a short time ago
  * @param isSent whether any node has sent the message with a key
  */
-record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> ended, IntPredicate isSent) {
+record PersonalMessages(
+        ClusterView view, List<JobStatus> runs, List<JobStatus> ended, List<Sweep> sweeps, IntPredicate isSent) {
     /** A shorter run ends while its user waits for it. */
     private static final Duration LONG = Duration.ofHours(1);
 
@@ -87,7 +92,7 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
     }
 
     /** The messages about these nodes that apply now, including those that were already sent. */
-    List<Personal> all(List<Alert> alerts, Predicate<NodeId> nodes) {
+    List<Personal> all(List<Alert> alerts, Predicate<NodeId> nodes, Instant now) {
         List<Personal> all = new ArrayList<>();
         alerts.stream()
                 .filter(alert -> alert.isActive() && alert.subject().rule().equals(BuiltInRules.HELD))
@@ -104,11 +109,22 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
                 .filter(run -> run.isStalled() || isStallOpen(run.job()))
                 .map(run -> run.isStalled() ? stalled(run) : recovered(run.job()))
                 .forEach(all::add);
+        Predicate<JobStatus> isInSweep = run ->
+                sweeps.stream().anyMatch(sweep -> sweep.ids().contains(run.job().id()));
+        Set<String> firstFailures = sweeps.stream()
+                .flatMap(sweep -> sweep.firstFailure().stream())
+                .map(JobPart::id)
+                .collect(Collectors.toSet());
         ended.stream()
                 .filter(run -> run.isFinal() && nodes.test(nodeOf(run.job())))
-                .filter(run -> isWorthTelling(run)
-                        || (run.duration().compareTo(SHORTEST_STALL) >= 0 && isStallOpen(run.job())))
-                .map(PersonalMessages::ended)
+                .filter(run ->
+                        (isInSweep.test(run) ? firstFailures.contains(run.job().id()) : isWorthTelling(run))
+                                || (run.duration().compareTo(SHORTEST_STALL) >= 0 && isStallOpen(run.job())))
+                .map(run -> ended(run, isInSweep.test(run)))
+                .forEach(all::add);
+        sweeps.stream()
+                .filter(sweep -> nodes.test(sweep.jobs().getFirst().node()))
+                .flatMap(sweep -> sweep.summary(now).stream())
                 .forEach(all::add);
         // Pods and containers have no mail and no terminal.
         all.removeIf(message -> !UserName.isAccount(message.user()));
@@ -229,6 +245,7 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
     private static boolean isWorthTelling(JobStatus job) {
         boolean isInterrupted = Objects.requireNonNull(job.result()).boot().isPresent();
         return isInterrupted
+                || (job.job().isDetached() && job.state() == JobState.FAILED)
                 || job.newsOfFailure().isPresent()
                 || job.duration().compareTo(LONG) >= 0;
     }
@@ -284,7 +301,7 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
                 + DetailText.jobCause(suspect.cause(), suspect.host(), gpus, isPast) + ".";
     }
 
-    private static Personal ended(JobStatus ended) {
+    private static Personal ended(JobStatus ended, boolean isInSweep) {
         Job run = ended.job();
         JobResult result = Objects.requireNonNull(ended.result());
         String verb =
@@ -313,7 +330,11 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
                 "ended",
                 "Your " + run.name() + " " + verb,
                 story + " and " + verb + " " + time(result.time()) + ".\n" + outcome
-                        + (run.shortId().isEmpty() ? "" : "\nJob ID: " + run.shortId()));
+                        + (run.shortId().isEmpty() ? "" : "\nJob ID: " + run.shortId())
+                        + (run.isDetached() ? "\nIts log: corelink logs " + ShellWord.of(run.shortId()) : "")
+                        + (isInSweep
+                                ? "\nYou will get one summary when your other jobs on this node have ended."
+                                : ""));
     }
 
     private static String time(Instant time) {
@@ -355,7 +376,7 @@ record PersonalMessages(ClusterView view, List<JobStatus> runs, List<JobStatus> 
                 .toList();
     }
 
-    private static int key(String... parts) {
+    static int key(String... parts) {
         return AlertSubject.hash("personal\n" + String.join("\n", parts));
     }
 

@@ -21,7 +21,7 @@ import org.corelink.web.ReaderZone;
 @RequestScoped
 public class ReportForm {
     /** Labels with settings, which are no groups of nodes. */
-    private static final Set<String> SETTINGS = Set.of(Label.MAINTENANCE, Label.ENERGY_PRICE);
+    private static final Set<String> SETTINGS = Set.of(Label.MAINTENANCE, Label.MAINTENANCE_NOTE, Label.ENERGY_PRICE);
 
     private final AlertService alerts;
     private final AlertSettings settings;

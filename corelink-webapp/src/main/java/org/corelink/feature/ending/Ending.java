@@ -1,40 +1,26 @@
 package org.corelink.feature.ending;
 
 import jakarta.servlet.http.HttpServlet;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
-import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.console.Console;
 import org.corelink.feature.Feature;
-import org.corelink.job.local.JobRecorder;
 
-/** Kills GPU processes and jobs on this node. Absent where this console cannot do so as root. */
+/** Kills GPU processes and jobs on this node. Without root, the web UI can only cancel queued jobs. */
 public final class Ending implements Feature {
     private final Console console;
-    private final Optional<JobRecorder> recorder;
+    private final JobKiller killer;
 
-    public Ending(Console console, Optional<JobRecorder> recorder) {
+    public Ending(Console console, JobKiller killer) {
         this.console = console;
-        this.recorder = recorder;
+        this.killer = killer;
     }
 
     @Override
     public Map<String, HttpServlet> servlets() {
-        return console.find(ProcessEnder.class)
-                .map(this::recorded)
-                .<Map<String, HttpServlet>>map(ender -> Map.of(
-                        EndForm.PATH,
-                        new EndProcessServlet(console, ender),
-                        KillJobServlet.PATH,
-                        new KillJobServlet(console, ender)))
-                .orElse(Map.of());
-    }
-
-    /** The record must know first, because the process can exit immediately. */
-    private ProcessEnder recorded(ProcessEnder ender) {
-        return (process, isForced) -> {
-            recorder.ifPresent(jobs -> jobs.onKill(process));
-            return ender.end(process, isForced);
-        };
+        Map<String, HttpServlet> servlets = new HashMap<>();
+        servlets.put(KillJobServlet.PATH, new KillJobServlet(console, killer));
+        killer.recordingEnder().ifPresent(ender -> servlets.put(EndForm.PATH, new EndProcessServlet(console, ender)));
+        return servlets;
     }
 }

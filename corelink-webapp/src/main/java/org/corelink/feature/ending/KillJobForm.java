@@ -7,23 +7,19 @@ import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.PersonRequest;
 import org.corelink.auth.Role;
 import org.corelink.auth.pam.LoginDefinitions;
-import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.cluster.NodeView;
 import org.corelink.console.Console;
 import org.corelink.feature.ending.KillPlan.Obstacle;
-import org.corelink.feature.ending.KillRule.Verdict;
 import org.corelink.feature.ending.KilledJob.Progress;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.GpuProcess.Owner;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
-import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.cluster.KillCommands;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +56,18 @@ public class KillJobForm {
     public boolean isOffered(@Nullable JobStatus status) {
         return status != null
                 && !status.state().isOver()
-                && status.job().hasStarted()
+                && (status.job().hasStarted() || !status.job().shortId().isEmpty())
                 && (isAdmin || status.job().user().equals(request.getRemoteUser()))
                 && status.job().gpus().stream()
                         .noneMatch(gpu -> simulated.contains(gpu.key().node()));
+    }
+
+    /** Whether the job is queued on this node, where one click cancels it. */
+    public boolean canCancel(@Nullable JobStatus status) {
+        return status != null
+                && isOffered(status)
+                && !status.job().hasStarted()
+                && status.job().parts().stream().anyMatch(console.get(JobKiller.class)::isHere);
     }
 
     /**
@@ -78,15 +82,23 @@ public class KillJobForm {
 
     /** Null unless the user has pressed the button. */
     public @Nullable Confirmation confirmation(@Nullable JobStatus status) {
-        if (confirmation == null && status != null && isOffered(status) && request.getParameter("kill") != null) {
+        if (confirmation == null
+                && status != null
+                && isOffered(status)
+                && !canCancel(status)
+                && request.getParameter("kill") != null) {
             confirmation = confirm(status.job());
         }
         return confirmation;
     }
 
     private Confirmation confirm(Job job) {
+        if (!job.hasStarted()) {
+            return new Confirmation("kill.queued", 0, "", KillCommands.commands(job));
+        }
         KillRule rule = new KillRule(request.getRemoteUser(), isAdmin, LoginDefinitions.firstPerson());
-        KillPlan plan = plan(console, job, owner -> rule.judge(owner.user(), owner.evidence(), uid(owner)));
+        KillPlan plan = console.get(JobKiller.class)
+                .planByServer(job, owner -> rule.judge(owner.user(), owner.evidence(), uid(owner)));
         Obstacle obstacle = plan.obstacle();
         if (job.isUserGuessed() && !isAdmin) {
             return new Confirmation("kill." + Obstacle.GUESSED, 0, "", List.of());
@@ -103,19 +115,6 @@ public class KillJobForm {
                 plan.processes().size(),
                 pids,
                 needsCommands ? KillCommands.commands(job) : List.of());
-    }
-
-    static KillPlan plan(Console console, Job job, Function<Owner, Verdict> rule) {
-        List<Job> running = console.get(JobTracker.class).runs().stream()
-                .map(JobStatus::job)
-                .toList();
-        KillPlan plan = console.view()
-                .self()
-                .map(self -> KillPlan.of(job, running, self, rule))
-                .orElse(KillPlan.blocked(Obstacle.ELSEWHERE));
-        return plan.obstacle() == null && console.find(ProcessEnder.class).isEmpty()
-                ? KillPlan.blocked(Obstacle.NOT_ROOT)
-                : plan;
     }
 
     static long uid(Owner owner) {

@@ -4,46 +4,40 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
-import java.util.ArrayList;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.auth.AuditLog;
-import org.corelink.auth.AuditLog.AuditEvent;
 import org.corelink.auth.FormServlet;
 import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.Permission;
 import org.corelink.auth.Role;
 import org.corelink.auth.StepUp;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.auth.pam.ProcessEnder;
-import org.corelink.auth.pam.ProcessEnder.EndResult;
+import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.console.Console;
 import org.corelink.feature.ending.KillPlan.Obstacle;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.linux.RunningProcess;
-import org.corelink.shared.EnumWords;
 import org.corelink.shared.Impure;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Kills a job's processes on this node: {@code POST} with the session's token and {@code job}, and {@code force=true} for SIGKILL. It
- * redirects to the job's page, which shows the result or asks for the password. Each signal and each refusal is audited.
+ * Kills a job's processes on this node, or cancels a queued job: {@code POST} with the session's token and {@code job}, and {@code force=true} for SIGKILL. It
+ * redirects to the job's page, which shows the result or asks for the password.
  */
 @Impure
 final class KillJobServlet extends FormServlet {
     static final String PATH = "/kill-job";
 
     private static final long serialVersionUID = 1L;
-    private static final System.Logger LOG = System.getLogger(KillJobServlet.class.getName());
 
     private final transient Console console;
-    private final transient ProcessEnder ender;
+    private final transient JobKiller killer;
 
-    KillJobServlet(Console console, ProcessEnder ender) {
+    KillJobServlet(Console console, JobKiller killer) {
         this.console = console;
-        this.ender = ender;
+        this.killer = killer;
     }
 
     @Override
@@ -65,16 +59,19 @@ final class KillJobServlet extends FormServlet {
             return;
         }
         Attempt attempt = new Attempt(request, job.get());
+        if (!job.get().hasStarted() || text(request, "cancel").equals("true")) {
+            attempt.cancel(account.isPresent(), problem, response);
+            return;
+        }
         KillPlan plan = account.map(attempt::plan).orElse(KillPlan.blocked(Obstacle.FORBIDDEN));
         String page = "/" + job.get().address();
         if (plan.obstacle() == Obstacle.NO_PROCESS) {
             redirect(request, response, page + "&kill=ask");
         } else if (plan.obstacle() != null) {
-            attempt.audit(null, "refused: " + EnumWords.spaced(plan.obstacle()));
+            attempt.refuse(plan.obstacle());
             response.sendError(HttpServletResponse.SC_FORBIDDEN);
         } else if (problem.isPresent() || !console.get(Permission.class).isPasswordRecent(request)) {
-            String subject = "kill " + job.get().name();
-            session.setAttribute(KillJobForm.QUESTION, PasswordQuestion.of(request, subject, problem.orElse(null)));
+            attempt.askForPassword(problem);
             redirect(request, response, page);
         } else {
             attempt.send(plan.processes());
@@ -96,8 +93,8 @@ final class KillJobServlet extends FormServlet {
 
         KillPlan plan(UnixAccount account) {
             if (!isForced) {
-                return KillJobForm.plan(
-                        console, job, owner -> ProcessEnding.judge(owner, KillJobForm.uid(owner), request, account));
+                return killer.planByServer(
+                        job, owner -> ProcessEnding.judge(owner, KillJobForm.uid(owner), request, account));
             }
             // SIGKILL only goes to what this session was allowed to send SIGTERM to. An admin may have lost the role
             // since.
@@ -113,38 +110,44 @@ final class KillJobServlet extends FormServlet {
             if (processes.isEmpty()) {
                 return;
             }
-            List<RunningProcess> signaled = new ArrayList<>();
-            for (RunningProcess process : processes) {
-                EndResult result = signal(process);
-                audit(process, result == EndResult.ENDED ? "had already ended" : EnumWords.spaced(result));
-                if (result == EndResult.SENT || result == EndResult.ENDED) {
-                    signaled.add(process);
-                }
-            }
+            List<RunningProcess> signaled = killer.signal(job, processes, isForced, requester());
             new KilledJob(job.id(), signaled, processes.size() - signaled.size(), isForced, System.nanoTime())
                     .storeIn(request.getSession());
         }
 
-        private EndResult signal(RunningProcess process) throws InterruptedException {
-            try {
-                return ender.end(process, isForced);
-            } catch (IOException e) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "Couldn''t kill the job because the PAM helper didn''t respond: {0}",
-                        e.getMessage());
-                return EndResult.FAILED;
+        /** A job that has just started isn't killed without a confirmation. One's own queued job has no work to lose, so it needs no password. */
+        void cancel(boolean hasAccount, Optional<String> problem, HttpServletResponse response) throws IOException {
+            boolean isOwn = job.user().equals(request.getRemoteUser());
+            if (!hasAccount || (!isOwn && !request.isUserInRole(Role.ADMIN.roleName()))) {
+                refuse(Obstacle.FORBIDDEN);
+                response.sendError(HttpServletResponse.SC_FORBIDDEN);
+            } else if (!isOwn
+                    && (problem.isPresent() || !console.get(Permission.class).isPasswordRecent(request))) {
+                askForPassword(problem);
+                redirect(request, response, "/" + job.address());
+            } else {
+                boolean isCancelled = killer.cancel(List.of(job), requester()).isEmpty();
+                console.get(JobTracker.class).refresh(console.view(), new Moment(Instant.now(), System.nanoTime()));
+                redirect(request, response, isCancelled ? "/jobs" : "/" + job.address() + "&kill=ask");
             }
         }
 
-        void audit(@Nullable RunningProcess process, String result) {
-            AuditEvent event = AuditEvent.of("kill-job", request.getRemoteAddr(), request.getRemoteUser())
-                    .with("pid", process == null ? "n/a" : Long.toString(process.pid()))
-                    .with("owner", job.user())
-                    .with("program", job.program())
-                    .with("signal", isForced ? "SIGKILL" : "SIGTERM")
-                    .with("result", result);
-            console.get(AuditLog.class).record(job.isUserGuessed() ? event.with("owner-guessed", "true") : event);
+        void askForPassword(Optional<String> problem) {
+            request.getSession()
+                    .setAttribute(
+                            KillJobForm.QUESTION,
+                            PasswordQuestion.of(
+                                    request,
+                                    (job.hasStarted() ? "kill " : "cancel ") + job.name(),
+                                    problem.orElse(null)));
+        }
+
+        void refuse(Obstacle obstacle) {
+            killer.refuse(requester(), job, obstacle, isForced);
+        }
+
+        private JobKiller.Requester requester() {
+            return new JobKiller.Requester(request.getRemoteUser(), request.getRemoteAddr());
         }
     }
 }

@@ -14,9 +14,12 @@ import org.corelink.feature.ending.KillRule.Verdict;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.gpu.GpuProcess.Owner;
+import org.corelink.gpu.ProcOwners;
 import org.corelink.job.cluster.Job;
+import org.corelink.job.local.RunRequest;
 import org.corelink.linux.AppArmor;
 import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
 import org.corelink.linux.ProcessTree;
 import org.corelink.linux.RunningProcess;
 import org.corelink.shared.Impure;
@@ -51,16 +54,29 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
      * Plans to kill a job.
      *
      * @param running all jobs that aren't over
+     * @param commands the {@code corelink run} that became the job, if any
      * @param rule judges the owner of a GPU process for the user who asks
      */
-    static KillPlan of(Job job, List<Job> running, NodeView self, Function<Owner, Verdict> rule) {
+    static KillPlan of(
+            Job job, List<Job> running, NodeView self, List<RunningProcess> commands, Function<Owner, Verdict> rule) {
         if (!job.jobId().isEmpty()) {
             return blocked(Obstacle.SLURM);
         }
         if (job.gpus().stream().noneMatch(gpu -> gpu.key().node().equals(self.id()))) {
             return blocked(Obstacle.ELSEWHERE);
         }
-        List<Owner> owners = owners(self, workerPids(job, self.id()));
+        Set<Long> foreign = running.stream()
+                .filter(other -> !other.id().equals(job.id()))
+                .flatMap(other -> workerPids(other, self.id()).stream())
+                .collect(Collectors.toSet());
+        ProcOwners accounts = new ProcOwners(LinuxProcess.PROC);
+        List<Owner> owners = Stream.concat(
+                        commands.stream()
+                                .flatMap(command -> ofRun(command, foreign))
+                                .map(process -> accounts.owner(process.pid()))
+                                .filter(owner -> owner.running() != null),
+                        owners(self, workerPids(job, self.id())).stream())
+                .toList();
         List<Verdict> verdicts = owners.stream().map(rule).toList();
         if (verdicts.contains(Verdict.FORBIDDEN) || verdicts.contains(Verdict.ONLY_GUESSED)) {
             return blocked(verdicts.contains(Verdict.FORBIDDEN) ? Obstacle.FORBIDDEN : Obstacle.GUESSED);
@@ -72,14 +88,29 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
         if (workers.isEmpty()) {
             return blocked(Obstacle.NO_PROCESS);
         }
-        if (workers.stream().anyMatch(worker -> AppArmor.OF_HOST.blocksSignalsTo(worker.pid()))) {
+        return new KillPlan(tree(job.pids(self.id()), workers, foreign), null);
+    }
+
+    /** The command, and what it has left running in the background. Only their environment leads back to it. */
+    private static Stream<RunningProcess> ofRun(RunningProcess command, Set<Long> foreign) {
+        Set<Long> spared = ProcessTree.scan().below(foreign, Set.of());
+        foreign.forEach(pid -> spared.addAll(ancestors(pid)));
+        Stream<RunningProcess> started = ProcessTable.OF_HOST.recent().stream()
+                .filter(process -> !spared.contains(process.pid()))
+                .flatMap(process -> RunningProcess.find(process.pid()).stream())
+                .filter(process -> process.uid() == command.uid() && process.start() >= command.start())
+                .filter(process -> RunRequest.run(command)
+                        .equals(LinuxProcess.of(process.pid()).environment().get(RunRequest.VARIABLE)));
+        return Stream.concat(Stream.of(command).filter(RunningProcess::isThere), started);
+    }
+
+    /** The same plan if the server can send these signals. */
+    KillPlan byServer(boolean isRoot) {
+        if (obstacle == null
+                && processes.stream().anyMatch(process -> AppArmor.OF_HOST.blocksSignalsTo(process.pid()))) {
             return blocked(Obstacle.APP_ARMOR);
         }
-        Set<Long> foreign = running.stream()
-                .filter(other -> !other.id().equals(job.id()))
-                .flatMap(other -> workerPids(other, self.id()).stream())
-                .collect(Collectors.toSet());
-        return new KillPlan(tree(job.pids(self.id()), workers, foreign), null);
+        return obstacle == null && !isRoot ? blocked(Obstacle.NOT_ROOT) : this;
     }
 
     private static Set<Long> workerPids(Job job, NodeId node) {

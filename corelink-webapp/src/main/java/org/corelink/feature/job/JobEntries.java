@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
@@ -21,9 +22,12 @@ import org.corelink.feature.job.JobEntry.QueueSlot;
 import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.reservation.NodeBookings;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.JobRecord;
 import org.corelink.job.JobState;
+import org.corelink.job.QueueOrder;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.Job.JobGpu;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.node.reservation.Reservation;
@@ -48,15 +52,44 @@ final class JobEntries {
     /** The rows of jobs. Queued ones get their positions on their nodes. */
     Stream<JobEntry> of(List<JobStatus> jobs) {
         Map<String, QueueSlot> slots = new HashMap<>();
-        Map<NodeId, Integer> lengths = new HashMap<>();
         jobs.stream()
                 .filter(status -> status.state() == JobState.QUEUED)
                 .map(JobStatus::job)
-                .sorted(Comparator.comparing(Job::submitted))
-                .forEach(job -> slots.put(
-                        job.id(),
-                        new QueueSlot(lengths.merge(job.parts().getFirst().node(), 1, Integer::sum), 1)));
+                .sorted(Comparator.comparing(Job::submitted)
+                        .thenComparingLong(
+                                job -> job.parts().getFirst().record().number()))
+                .collect(Collectors.groupingBy(job -> job.parts().getFirst().node()))
+                .forEach((node, queued) -> {
+                    int position = 0;
+                    for (Job job : inTurn(node, queued, jobs)) {
+                        slots.put(job.id(), new QueueSlot(++position, 1));
+                    }
+                });
         return jobs.stream().map(status -> of(status, slots.get(status.job().id())));
+    }
+
+    private List<Job> inTurn(NodeId node, List<Job> queued, List<JobStatus> jobs) {
+        List<JobRecord> started = jobs.stream()
+                .flatMap(status -> status.job().parts().stream())
+                .filter(part -> part.node().equals(node))
+                .map(JobPart::record)
+                .filter(record -> record.start() != null)
+                .sorted(Comparator.comparing(JobRecord::begin))
+                .toList();
+        Map<String, Integer> held = started.stream()
+                .filter(record -> !record.isOver())
+                .collect(Collectors.toMap(
+                        record -> record.labels().user(),
+                        record -> record.gpus().size(),
+                        Integer::sum));
+        List<String> served = started.stream()
+                .filter(record -> record.labels().starter().isRun())
+                .map(record -> record.labels().user())
+                .toList();
+        return Optional.ofNullable(nodes.get(node))
+                .map(NodeBookings::order)
+                .orElse(QueueOrder.FAIR)
+                .sort(queued, Job::user, Job::gpuCount, held, served);
     }
 
     JobEntry of(JobStatus status, @Nullable QueueSlot slot) {

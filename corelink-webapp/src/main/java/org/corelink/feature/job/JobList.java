@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
@@ -33,16 +34,17 @@ public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> u
 
     public static JobList of(JobTracker tracker, JobPeriod period, ClusterView view, Instant now) {
         if (period == JobPeriod.HOUR) {
-            return build(tracker, period, view, now);
+            return of(tracker, tracker.all(period.length()), period, view, now);
         }
         // A list of all records takes a tenth of the heap.
         synchronized (JobList.class) {
-            return build(tracker, period, view, now);
+            return of(tracker, tracker.all(period.length()), period, view, now);
         }
     }
 
-    private static JobList build(JobTracker tracker, JobPeriod period, ClusterView view, Instant now) {
-        List<JobStatus> jobs = tracker.all(period.length());
+    /** A list with only some of the finished jobs. {@code jobs} must have all unfinished ones. */
+    public static JobList of(
+            JobTracker tracker, List<JobStatus> jobs, JobPeriod period, ClusterView view, Instant now) {
         Set<Job.GpuKey> used = jobs.stream()
                 .filter(status -> !status.state().isOver())
                 .flatMap(status -> status.job().gpus().stream())
@@ -79,6 +81,10 @@ public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> u
                         .toList(),
                 unlisted,
                 period);
+    }
+
+    public JobList filter(Predicate<JobEntry> filter) {
+        return new JobList(time, entries.stream().filter(filter).toList(), unlisted, period);
     }
 
     /** The number of jobs or reservations that are {@linkplain State#isIn in a state}. Each queued command counts. */

@@ -3,6 +3,7 @@ package org.corelink.feature.job;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.feature.job.JobEntry.Metrics;
@@ -11,6 +12,7 @@ import org.corelink.feature.job.JobEntry.QueueSlot;
 import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.job.UnlistedNode.Reason;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.JsonFields;
@@ -24,10 +26,26 @@ public final class JobListJson {
     private JobListJson() {}
 
     public static byte[] write(JobList list, ClusterView view) {
+        return write(list, view, _ -> Optional.empty());
+    }
+
+    /** For a command on the job's node. {@code commands} has what the caller may see of each job. */
+    public static byte[] write(JobList list, ClusterView view, Function<JobEntry, Optional<JobCommand>> commands) {
         return JsonFields.document(json -> json.text("time", list.time())
                 .text("period", list.period().key())
-                .objects("jobs", list.entries(), (fields, entry) -> write(fields, entry, view))
+                .objects("jobs", list.entries(), (fields, entry) -> {
+                    write(fields, entry, view);
+                    commands.apply(entry)
+                            .ifPresent(command -> fields.text("command", command.line())
+                                    .text("directory", command.directory())
+                                    .text("log", command.log()));
+                })
                 .objects("unlistedNodes", list.unlisted(), JobListJson::write));
+    }
+
+    /** One job, on one line. */
+    public static String line(JobEntry entry, ClusterView view) {
+        return JsonFields.toText(json -> write(json, entry, view)).strip();
     }
 
     private static void write(JsonFields json, JobEntry entry, ClusterView view) {

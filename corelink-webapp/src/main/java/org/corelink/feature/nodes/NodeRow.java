@@ -57,7 +57,7 @@ public record NodeRow(NodeEncryption encryption, String page, String ownPage, St
     public List<Label> labels() {
         return node().state().host().system().labels().stream()
                 .filter(label ->
-                        !label.name().equals(Label.MAINTENANCE) && !label.name().equals(Label.ENERGY_PRICE))
+                        !Label.isOfMaintenance(label.name()) && !label.name().equals(Label.ENERGY_PRICE))
                 .toList();
     }
 

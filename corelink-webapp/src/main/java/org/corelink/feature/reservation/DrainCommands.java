@@ -7,25 +7,29 @@ import static org.corelink.local.CommandException.usage;
 import static org.corelink.local.CommandSyntax.JSON;
 
 import java.io.IOException;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.auth.AuditLog;
 import org.corelink.auth.AuditLog.AuditEvent;
-import org.corelink.auth.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.files.FileErrors;
+import org.corelink.files.ShellWord;
 import org.corelink.files.TypedDuration;
 import org.corelink.files.TypedEnd;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.local.Caller;
+import org.corelink.local.ClientSteps;
 import org.corelink.local.CommandArguments;
 import org.corelink.local.CommandException;
+import org.corelink.local.CommandSyntax;
 import org.corelink.local.LocalCommand;
 import org.corelink.local.LocalReply;
 import org.corelink.local.LocalRequest;
@@ -36,8 +40,9 @@ import org.corelink.node.label.Maintenance;
 import org.corelink.node.label.MaintenanceTime;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
+import org.corelink.shared.PrintableText;
 
-/** Serves {@code corelink drain} and {@code undrain}, which start and end maintenance on this node. */
+/** Serves {@code corelink drain} and {@code undrain}, which start and end maintenance on a node. */
 @Impure
 record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog audit) {
 
@@ -54,12 +59,46 @@ record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog aud
     private LocalReply run(String verb, LocalRequest request, CommandArguments arguments)
             throws CommandException, InterruptedException {
         TerminalTime time = new TerminalTime(Instant.now(), request.terminal().zone());
-        requireThisNode(verb, arguments);
+        NodeView target = target(verb, arguments);
+        String reason = arguments.get(ReservationSyntax.REASON).orElse("").strip();
+        if (!PrintableText.isPrintable(reason, Label.MAX_VALUE_LENGTH)) {
+            throw usage("The reason can have at most " + Label.MAX_VALUE_LENGTH + " characters.");
+        }
         String value = verb.equals(DRAIN.verb()) ? end(arguments, time) : "";
-        requireAdmin(verb, request.caller());
+        List<String> options = arguments.options().entrySet().stream()
+                .filter(option ->
+                        !List.of(NODE.name(), CommandSyntax.FORWARDED.name()).contains(option.getKey()))
+                .map(option -> option.getKey() + (option.getKey().equals(JSON.name()) ? "" : "=" + option.getValue()))
+                .sorted()
+                .toList();
+        if (!target.self()) {
+            return new ClientSteps()
+                    .forward(
+                            target,
+                            verb,
+                            Stream.concat(
+                                            options.stream(),
+                                            Stream.of(target.id().value()))
+                                    .toList())
+                    .reply();
+        }
+        if (!request.caller().isAdmin()) {
+            String command = "sudo corelink " + verb
+                    + options.stream().map(option -> " " + ShellWord.of(option)).collect(Collectors.joining());
+            throw new CommandException(
+                    CommandException.FAILED,
+                    "Only an admin can " + verb + " "
+                            + (arguments.has(CommandSyntax.FORWARDED)
+                                    ? target.name() + ". Ask one, or run: " + NodeNames.sshWithTerminal(target) + " "
+                                            + NodeNames.remoteCommand(command)
+                                    : "this node. Ask one, or run: " + command));
+        }
         boolean wasDrained = Maintenance.of(labels.labels(), time.now()).isPresent();
-        NodeView node = wasDrained || !value.isEmpty() ? change(verb, value, request.caller()) : self();
-        return LocalReply.ok(arguments.has(JSON) ? json(node, time) : text(node, wasDrained, time));
+        NodeView node = wasDrained || !value.isEmpty() ? change(verb, value, reason, request.caller()) : self();
+        return LocalReply.ok(
+                arguments.has(JSON)
+                        ? json(node, time)
+                        : text(node, wasDrained, arguments.has(CommandSyntax.FORWARDED), time));
     }
 
     private NodeView self() throws CommandException {
@@ -69,7 +108,7 @@ record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog aud
                         CommandException.FAILED, "CoreLink is still starting. Try again in a few seconds."));
     }
 
-    private void requireThisNode(String verb, CommandArguments arguments) throws CommandException {
+    private NodeView target(String verb, CommandArguments arguments) throws CommandException {
         List<String> names = arguments.wordsWith(NODE);
         if (names.size() > 1
                 || names.stream().anyMatch(name -> TypedDuration.parse(name).isPresent())) {
@@ -77,20 +116,13 @@ record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog aud
                     + (verb.equals(DRAIN.verb()) ? " --for 4h" : ""));
         }
         NodeView node = names.isEmpty() ? self() : NodeNames.find(view.get(), names.getFirst());
-        if (!node.self()) {
+        if (!node.self() && arguments.has(CommandSyntax.FORWARDED)) {
             throw new CommandException(
                     CommandException.FAILED,
-                    "Admin roles apply to one node. Run the command on " + node.name() + ": " + NodeNames.ssh(node)
-                            + " -t sudo corelink " + verb);
+                    "SSH has connected to " + self().name() + " instead of " + node.name()
+                            + ". Check your SSH configuration.");
         }
-    }
-
-    private static void requireAdmin(String verb, Caller caller) throws CommandException {
-        if (!caller.isRoot() && !caller.ownsServer() && !caller.roles().contains(Role.ADMIN)) {
-            throw new CommandException(
-                    CommandException.FAILED,
-                    "Only an admin can " + verb + " this node. Ask one, or run: sudo corelink " + verb);
-        }
+        return node;
     }
 
     /** The value for the label. */
@@ -107,10 +139,11 @@ record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog aud
         }
     }
 
-    private NodeView change(String verb, String value, Caller caller) throws CommandException, InterruptedException {
+    private NodeView change(String verb, String value, String reason, Caller caller)
+            throws CommandException, InterruptedException {
         String published;
         try {
-            published = labels.set(Label.MAINTENANCE, value);
+            published = labels.setMaintenance(value, reason);
         } catch (IllegalArgumentException e) {
             throw new CommandException(
                     CommandException.FAILED, "Can't " + verb + " this node: " + e.getMessage() + ".");
@@ -118,11 +151,16 @@ record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog aud
             throw new CommandException(
                     CommandException.FAILED, "Can't update the labels file: " + FileErrors.reason(e));
         }
-        audit.record(AuditEvent.of(verb, "", caller.person()).with("until", published));
+        audit.record(AuditEvent.of(verb, "", caller.person())
+                .with("until", published)
+                .with("reason", reason));
         // The next command must already see the change.
         for (int i = 0; i < MAX_POLLS; i++) {
             NodeView node = self();
-            if (published.equals(labelOf(node))) {
+            if (published.equals(labelOf(node, Label.MAINTENANCE))
+                    && (reason.isEmpty()
+                            || Normalizer.normalize(reason, Normalizer.Form.NFC)
+                                    .equals(labelOf(node, Label.MAINTENANCE_NOTE)))) {
                 return node;
             }
             Thread.sleep(POLL);
@@ -133,27 +171,27 @@ record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog aud
                         + " maintenance, and see CoreLink's log.");
     }
 
-    private static String labelOf(NodeView node) {
+    private static String labelOf(NodeView node, String name) {
         return node.state().host().system().labels().stream()
-                .filter(label -> label.name().equals(Label.MAINTENANCE))
+                .filter(label -> label.name().equals(name))
                 .map(Label::value)
                 .findFirst()
                 .orElse("");
     }
 
-    private static String text(NodeView node, boolean wasDrained, TerminalTime time) {
+    private static String text(NodeView node, boolean wasDrained, boolean isRemote, TerminalTime time) {
         Optional<Maintenance> maintenance = node.maintenance(time.now());
         if (maintenance.isEmpty()) {
             return node.name() + (wasDrained ? " is back in service." : " isn't in maintenance. Nothing was changed.");
         }
         List<String> lines = new ArrayList<>();
-        lines.add(ReservationMessages.inMaintenance(node.name(), maintenance.get(), time::format));
+        lines.add(maintenance.get().describe(node.name(), time::format));
         lines.add("It takes no new jobs or reservations, and its alerts are silenced. Running jobs continue.");
         new GpuHolders(node, time, true, _ -> Optional.empty())
                 .describe(gpu ->
                         !node.availability(gpu).without(Reason.MAINTENANCE).isFree())
                 .forEach(line -> lines.add("  " + line));
-        lines.add("To end maintenance: corelink undrain");
+        lines.add("To end maintenance: corelink undrain" + (isRemote ? " " + ShellWord.of(node.name()) : ""));
         return String.join("\n", lines);
     }
 
@@ -162,6 +200,7 @@ record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog aud
         return JsonFields.toText(json -> json.text("id", node.id().value())
                 .text("host", node.name())
                 .flag("maintenance", maintenance.isPresent())
+                .text("reason", maintenance.map(Maintenance::reason).orElse(null))
                 .text("until", maintenance.flatMap(Maintenance::plannedEnd).orElse(null)));
     }
 }

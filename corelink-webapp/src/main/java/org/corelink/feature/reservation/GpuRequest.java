@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param choice which GPUs are suitable
  * @param end of the reservation at the latest; null for the end of the program
  * @param since when the command began to wait, after the start of the host
+ * @param wrapper the process that waits for a detached job; null in the foreground
  */
 public record GpuRequest(
         RunningProcess process,
@@ -28,7 +29,8 @@ public record GpuRequest(
         int count,
         GpuChoice choice,
         @Nullable PeriodEnd end,
-        Duration since) {
+        Duration since,
+        @Nullable RunningProcess wrapper) {
     /** The lease of these GPUs from now on. */
     Lease on(List<Gpu> gpus, Moment now) {
         Duration last =

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
-import org.corelink.files.ShellWord;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
 import org.corelink.local.TerminalTime;
@@ -36,21 +35,25 @@ record HeldGpus(
 
     /** The variables that select these GPUs, as {@code corelink run} sets them. A partitioned GPU is used through its MIG instances. */
     static Map<String, String> environment(NodeView node, List<Integer> gpus) {
-        List<Gpu> all = node.state().gpus();
-        return GpuVendor.environment(
-                all.stream()
-                        .filter(gpu -> gpus.contains(gpu.index()))
-                        .flatMap(gpu -> gpu.parts().stream())
-                        .toList(),
-                all);
+        return GpuVendor.environment(parts(node, gpus), node.state().gpus());
     }
 
-    /** Two lines for a shell: one logs in to the node, the other selects these GPUs. */
-    static String commands(NodeView node, List<Integer> gpus) {
-        return NodeNames.ssh(node) + "\nexport "
-                + environment(node, gpus).entrySet().stream()
-                        .map(variable -> variable.getKey() + "=" + ShellWord.of(variable.getValue()))
-                        .collect(Collectors.joining(" "));
+    /** Opens a shell with these GPUs, from any machine. It is one command, because a second one would run where it was pasted. */
+    static String shellCommand(NodeView node, List<Integer> gpus) {
+        return NodeNames.sshWithTerminal(node) + " " + runCommand(node, gpus);
+    }
+
+    /** The same on the node itself. */
+    static String runCommand(NodeView node, List<Integer> gpus) {
+        return "corelink run -n " + Math.max(1, parts(node, gpus).size()) + " --search gpu="
+                + gpus.stream().map(String::valueOf).collect(Collectors.joining(","));
+    }
+
+    private static List<Gpu> parts(NodeView node, List<Integer> gpus) {
+        return node.state().gpus().stream()
+                .filter(gpu -> gpus.contains(gpu.index()))
+                .flatMap(gpu -> gpu.parts().stream())
+                .toList();
     }
 
     HeldGpus withGpus(List<Integer> others) {

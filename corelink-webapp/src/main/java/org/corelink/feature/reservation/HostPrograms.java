@@ -7,11 +7,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.corelink.exec.ProcessContainer;
+import org.corelink.exec.ProcessEnd;
 import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
 import org.corelink.linux.HostCounters;
 import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcStat;
 import org.corelink.linux.ProcessTable;
 import org.corelink.linux.RunningProcess;
 
@@ -31,11 +34,12 @@ final class HostPrograms implements Programs {
     private final ProcessTable table;
     private final DeviceNodes devices;
     private final Runnable onFound;
+    private final Set<RunningProcess> watched = ConcurrentHashMap.newKeySet();
 
     /**
      * Looks under {@code root}, which is {@code /} outside tests.
      *
-     * @param onFound called after each search
+     * @param onFound called after each search, and when a watched process exits
      */
     HostPrograms(Path root, Runnable onFound) {
         this.table = ProcessTable.under(root);
@@ -53,10 +57,27 @@ final class HostPrograms implements Programs {
         return process.isThere();
     }
 
+    @Override
+    public boolean isSuspended(RunningProcess process) {
+        return table.get(process.pid()).stat().filter(ProcStat::isStopped).isPresent();
+    }
+
+    @Override
+    public void watch(RunningProcess process) {
+        if (watched.add(process)) {
+            Thread.ofPlatform().daemon().name("run-exit").start(() -> {
+                boolean hasExited = ProcessEnd.await(process.pid());
+                watched.remove(process);
+                if (hasExited) {
+                    onFound.run();
+                }
+            });
+        }
+    }
+
     /** Searches on a thread of its own, because the kernel lets a reader wait for a process that hangs. */
     @Override
-    public CompletableFuture<Optional<RunningProcess>> successor(
-            Lease lease, List<Gpu> gpus, Set<RunningProcess> waiting) {
+    public CompletableFuture<Optional<RunningProcess>> successor(Lease lease, List<Gpu> gpus, Set<Long> waiting) {
         CompletableFuture<Optional<RunningProcess>> result = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("run-end").start(() -> {
             try {
@@ -78,12 +99,12 @@ final class HostPrograms implements Programs {
 
     private final class Search {
         private final Lease lease;
-        private final Set<RunningProcess> waiting;
+        private final Set<Long> waiting;
 
         private final Set<String> own;
         private final Set<String> all;
 
-        Search(Lease lease, List<Gpu> gpus, Set<RunningProcess> waiting) {
+        Search(Lease lease, List<Gpu> gpus, Set<Long> waiting) {
             this.lease = lease;
             this.waiting = waiting;
 
@@ -92,8 +113,10 @@ final class HostPrograms implements Programs {
         }
 
         Optional<RunningProcess> look(LinuxProcess source) {
-            return RunningProcess.find(source.pid())
-                    .filter(process -> process.start() >= lease.start() && !waiting.contains(process))
+            return Optional.of(source.pid())
+                    .filter(pid -> !waiting.contains(pid))
+                    .flatMap(RunningProcess::find)
+                    .filter(process -> process.start() >= lease.start())
                     .filter(_ -> belongs(source));
         }
 

@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import org.corelink.gpu.Gpu;
+import org.corelink.job.local.RunRequest;
 import org.corelink.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ public record Lease(
 
         Reservation reservation) {
     /** Environment variable by which the processes of a program are known. Its children inherit it. */
-    public static final String RUN = "CORELINK_RUN";
+    public static final String RUN = RunRequest.VARIABLE;
 
     /** A smaller change of the clock moves no end. */
     private static final Duration SET = Duration.ofSeconds(5);
@@ -36,7 +37,7 @@ public record Lease(
     }
 
     static String run(RunningProcess first) {
-        return first.pid() + "." + first.start();
+        return RunRequest.run(first);
     }
 
     /** When the program started, in ticks of the kernel after its boot. */

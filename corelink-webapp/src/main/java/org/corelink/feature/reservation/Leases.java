@@ -3,17 +3,21 @@ package org.corelink.feature.reservation;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.gpu.Availability;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
+import org.corelink.job.QueueOrder;
 import org.corelink.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.Reservations;
@@ -30,10 +34,13 @@ final class Leases {
     /** How long the search for a job's remaining processes waits for a sample of the GPUs. Without a limit, a lost GPU would block reboots. */
     private static final Duration SAMPLE_TIMEOUT = Duration.ofMinutes(1);
 
+    /** How long a stored request keeps the GPUs of its turn. Its command normally reconnects within a second, but may be blocked on its terminal. */
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofMinutes(2);
+
     private final LeaseFile file;
     private final Programs programs;
     private final List<Lease> held;
-    private final List<GpuRequest> line = new ArrayList<>();
+    private final RequestQueue queue = new RequestQueue();
 
     /** Searches for what programs have left running, by their last known process. */
     private final Map<RunningProcess, CompletableFuture<Optional<RunningProcess>>> searches = new HashMap<>();
@@ -46,6 +53,7 @@ final class Leases {
 
     private volatile Map<String, RunningProcess> holders = Map.of();
     private boolean isUnsaved;
+    private Duration reconnectDeadline = Duration.ZERO;
 
     Leases(Path data, Programs programs) {
         this.programs = programs;
@@ -92,29 +100,49 @@ final class Leases {
                 .findFirst();
     }
 
+    /** See {@link RequestQueue#restore}. */
+    void restore(QueueOrder order, List<GpuRequest> stored, List<String> starts, Moment now) {
+        queue.restore(order, stored, starts);
+        reconnectDeadline = now.uptime().plus(RECONNECT_TIMEOUT);
+    }
+
+    QueueReading reading() {
+        return queue.reading();
+    }
+
+    Set<RunningProcess> absent() {
+        return queue.absent();
+    }
+
+    Collection<GpuRequest> unsorted() {
+        return queue.unsorted();
+    }
+
     /** Adds a request to the line. A program that asks again returns its GPUs. */
     void add(GpuRequest request, Moment now) {
         end(of(request).stream().toList(), now);
-        line.add(request);
-        line.sort(Comparator.comparing(GpuRequest::since));
+        queue.add(request);
     }
 
-    void remove(GpuRequest request) {
-        line.remove(request);
+    void remove(RunningProcess process) {
+        queue.remove(process);
     }
 
     /** Whether no program has GPUs, waits for GPUs, or has just returned GPUs. */
     boolean isEmpty() {
-        return held.isEmpty() && line.isEmpty() && returned.isEmpty();
+        return held.isEmpty() && queue.isEmpty() && returned.isEmpty();
     }
 
     /** Requests that wait, the next one first. */
     List<GpuRequest> line() {
-        return List.copyOf(line);
+        return queue.sorted();
     }
 
-    private Set<RunningProcess> waiting() {
-        return line.stream().map(GpuRequest::process).collect(Collectors.toSet());
+    private Set<Long> waiting() {
+        return queue.unsorted().stream()
+                .flatMap(request -> Stream.concat(Stream.of(request.process()), Stream.ofNullable(request.wrapper())))
+                .map(RunningProcess::pid)
+                .collect(Collectors.toSet());
     }
 
     /**
@@ -126,9 +154,14 @@ final class Leases {
         held.replaceAll(lease -> lease.at(now));
         unsampledSince.keySet().retainAll(held.stream().map(Lease::process).toList());
         for (Lease lease : List.copyOf(held)) {
+            boolean canSearch = canSearch(lease, gpus, now);
             if (lease.isOver(now)) {
                 end(List.of(lease), now);
-            } else if (canSearch(lease, gpus, now) && !programs.isRunning(lease.process())) {
+            } else if (programs.isRunning(lease.process())) {
+                if (!queue.isEmpty()) {
+                    programs.watch(lease.process());
+                }
+            } else if (canSearch) {
                 CompletableFuture<Optional<RunningProcess>> search =
                         searches.computeIfAbsent(lease.process(), _ -> programs.successor(lease, gpus, waiting()));
                 if (search.isDone()) {
@@ -201,27 +234,83 @@ final class Leases {
                 .flatMap(gpu -> gpu.parts().stream())
                 .filter(gpu -> held.stream().noneMatch(lease -> lease.has(gpu)))
                 .collect(Collectors.toCollection(ArrayList::new));
-        for (GpuRequest request : line()) {
-            if (offer.restart != null && request.since().compareTo(offer.restart) > 0) {
-                return;
+        queue.setHeld(gpusByUser(offer.gpus));
+        // A sweep has thousands of equal requests.
+        Set<List<Object>> unsatisfied = new HashSet<>();
+        for (GpuRequest request : left.isEmpty() ? List.<GpuRequest>of() : line()) {
+            List<Object> kind = List.of(request.user(), request.count(), request.choice());
+            if (left.isEmpty()) {
+                break;
             }
-            List<Gpu> usable =
-                    left.stream().filter(gpu -> isUsable(gpu, offer, request)).toList();
-            List<Gpu> suitable = suitable(request, usable, offer);
-            // The own reserved GPUs first, so that the others stay free.
-            Optional<List<Gpu>> chosen = new GpuSelection(
-                            offer.gpus, gpu -> !offer.reserved.on(gpu.index()).isEmpty(), request.choice()::severity)
-                    .pick(suitable, request.count());
-            if (chosen.isPresent()) {
-                Lease lease = request.on(chosen.get(), now);
-                left.removeIf(lease::has);
-                line.remove(request);
-                held.add(lease);
-                store();
-            } else if (request.since().plus(PASSED).compareTo(now.uptime()) < 0) {
-                left.removeAll(suitable);
+            if (unsatisfied.contains(kind)
+                    || (offer.restart != null && request.since().compareTo(offer.restart) > 0)) {
+                continue;
+            }
+            List<Gpu> suitable = suitable(
+                    request,
+                    left.stream().filter(gpu -> isUsable(gpu, offer, request)).toList(),
+                    offer);
+            if (suitable.isEmpty()) {
+                unsatisfied.add(kind);
+            } else if (canStart(request, now) && !give(request, suitable, left, offer, now)) {
+                unsatisfied.add(kind);
             }
         }
+        queue.setHeld(gpusByUser(offer.gpus));
+    }
+
+    /** Those of {@code corelink run}, and others on which a user has a job. */
+    private Map<String, Integer> gpusByUser(List<Gpu> gpus) {
+        Map<String, Integer> counts = new HashMap<>();
+        for (Gpu gpu : queue.isEmpty()
+                ? List.<Gpu>of()
+                : gpus.stream().flatMap(each -> each.parts().stream()).toList()) {
+            // The sample can still list the processes of a job that has just returned the GPU.
+            Stream<@Nullable String> others = returned.containsKey(gpu.index())
+                    ? Stream.empty()
+                    : gpu.reading().jobs().map(process -> process.owner().user());
+            Stream.concat(
+                            held.stream()
+                                    .filter(lease -> lease.has(gpu))
+                                    .map(lease -> lease.reservation().user()),
+                            others)
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .forEach(user -> counts.merge(user, 1, Integer::sum));
+        }
+        return counts;
+    }
+
+    /** Any other request keeps its position, but blocks nobody. */
+    private boolean canStart(GpuRequest request, Moment now) {
+        boolean isExpected = !queue.absent().contains(request.process())
+                || (now.uptime().compareTo(reconnectDeadline) < 0 && programs.isRunning(request.process()));
+        return isExpected && !programs.isSuspended(request.process());
+    }
+
+    /** Takes what the request gets or keeps from {@code left}. Returns whether that was enough. */
+    private boolean give(GpuRequest request, List<Gpu> suitable, List<Gpu> left, Offer offer, Moment now) {
+        if (queue.absent().contains(request.process())) {
+            // Only its command knows which GPUs it can use.
+            left.removeAll(suitable);
+            return false;
+        }
+        // The own reserved GPUs first, so that the others stay free.
+        Optional<List<Gpu>> chosen = new GpuSelection(
+                        offer.gpus, gpu -> !offer.reserved.on(gpu.index()).isEmpty(), request.choice()::severity)
+                .pick(suitable, request.count());
+        if (chosen.isPresent()) {
+            Lease lease = request.on(chosen.get(), now);
+            left.removeIf(lease::has);
+            queue.remove(request.process());
+            queue.onStart(request.user());
+            held.add(lease);
+            store();
+        } else if (request.since().plus(PASSED).compareTo(now.uptime()) < 0) {
+            left.removeAll(suitable);
+            queue.onCollecting(request);
+        }
+        return chosen.isPresent();
     }
 
     /** The usable GPUs that a request can have. A divided GPU is only given as a whole if none of its parts can match. */

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.corelink.cluster.NodeView;
+import org.corelink.job.QueueOrder;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.reservation.Reservation;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,15 @@ public final class NodeBookings {
             queue.add(new Queued(listed + 1, total.intValue() - listed, users, "", null, null));
         }
         return queue;
+    }
+
+    public static QueueOrder order(NodeView node) {
+        return node.state()
+                .host()
+                .sections()
+                .get(QueueReading.SECTION)
+                .map(QueueReading::order)
+                .orElse(QueueOrder.FAIR);
     }
 
     public static List<Planned> planned(NodeView node) {

@@ -7,13 +7,14 @@ import org.corelink.cluster.NodeView;
 import org.corelink.files.KnownWords;
 import org.corelink.files.ShellWord;
 import org.corelink.local.CommandException;
+import org.corelink.local.SshTarget;
 
 /** Nodes in commands that people type or paste. */
-final class NodeNames {
+public final class NodeNames {
     private NodeNames() {}
 
     /** The node with this id, name or IP address. A domain after the name is ignored. */
-    static NodeView find(ClusterView view, String asked) throws CommandException {
+    public static NodeView find(ClusterView view, String asked) throws CommandException {
         List<NodeView> exact = view.nodes().stream()
                 .filter(node -> node.id().value().equals(asked)
                         || node.name().equalsIgnoreCase(asked)
@@ -47,8 +48,12 @@ final class NodeNames {
 
     /** {@code "ssh ws3"}. */
     static String ssh(NodeView node) {
-        String target = node.nameTaken() && !node.address().isEmpty() ? node.address() : node.name();
-        return "ssh " + (target.startsWith("-") ? "-- " : "") + ShellWord.of(target);
+        return "ssh " + SshTarget.of(node).orElse("NODE");
+    }
+
+    /** The same for a command that needs a terminal, as for Ctrl-C or a password. */
+    static String sshWithTerminal(NodeView node) {
+        return "ssh -t " + SshTarget.of(node).orElse("NODE");
     }
 
     /** Refuses a node that requests can't reach, and names the command to run there instead. */
@@ -68,9 +73,14 @@ final class NodeNames {
     static String needsEncryption(NodeView node, String verb, List<String> arguments) {
         String command = "corelink " + verb
                 + arguments.stream().map(word -> " " + ShellWord.of(word)).collect(Collectors.joining());
-        // The remote shell removes one level of quotes.
+
         return "Reservations on other nodes need an encrypted cluster (an admin can run corelink invite).\n"
                 + "Run the command on " + node.name() + " instead: " + ssh(node) + " "
-                + (command.contains("'") ? ShellWord.of(command) : command);
+                + remoteCommand(command);
+    }
+
+    /** A command as the argument of {@code ssh}. The local shell removes one level of quotes. */
+    static String remoteCommand(String command) {
+        return command.contains("'") ? ShellWord.of(command) : command;
     }
 }

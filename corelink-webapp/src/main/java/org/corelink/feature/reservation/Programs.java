@@ -14,12 +14,18 @@ interface Programs {
 
     boolean isRunning(RunningProcess process);
 
+    /** Whether it is paused, as after Ctrl-Z. */
+    boolean isSuspended(RunningProcess process);
+
+    /** Asks to be told as soon as it exits. */
+    void watch(RunningProcess process);
+
     /**
      * What a program has left running; empty for nothing.
      *
      * @param lease of the program, whose known process has ended
      * @param gpus of this node
-     * @param waiting commands that wait for GPUs; one that the program has started must not keep those of the program
+     * @param waiting the process IDs of queued commands; one that the program has started must not keep those of the program
      */
-    CompletableFuture<Optional<RunningProcess>> successor(Lease lease, List<Gpu> gpus, Set<RunningProcess> waiting);
+    CompletableFuture<Optional<RunningProcess>> successor(Lease lease, List<Gpu> gpus, Set<Long> waiting);
 }

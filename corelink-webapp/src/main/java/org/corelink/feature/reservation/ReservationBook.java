@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.corelink.exec.UserName;
 import org.corelink.files.StateFile;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
+import org.corelink.job.QueueOrder;
 import org.corelink.linux.RunningProcess;
 import org.corelink.linux.Uptime;
 import org.corelink.node.reservation.Reservation;
@@ -41,6 +43,7 @@ public final class ReservationBook {
     private final Supplier<List<Reservation>> jobs;
     private final Leases leases;
     private volatile List<Reservation> current = List.of();
+    private volatile Runnable queueListener = () -> {};
 
     // Guarded by this.
     private Reservations stored;
@@ -109,8 +112,29 @@ public final class ReservationBook {
         // that it has shown.
         Duration time = clock.get().uptime().minus(age);
         if (time.compareTo(read) > 0) {
+            boolean wasOutdated = isOutdated();
             read = time;
+            if (wasOutdated) {
+                queueListener.run();
+            }
         }
+    }
+
+    /** The listener is called whenever a queued request may be able to start. It must not block. */
+    synchronized void restoreQueue(
+            QueueOrder order, List<GpuRequest> requests, List<String> starts, Runnable listener) {
+        leases.restore(order, requests, starts, clock.get());
+        queueListener = listener;
+    }
+
+    /** The stored requests whose commands haven't connected yet. */
+    synchronized List<RunningProcess> absent() {
+        return List.copyOf(leases.absent());
+    }
+
+    /** The number of queued requests that match. */
+    synchronized long count(Predicate<GpuRequest> filter) {
+        return leases.unsorted().stream().filter(filter).count();
     }
 
     /**
@@ -187,13 +211,12 @@ public final class ReservationBook {
     /** Puts a request in the line for GPUs, which it gets at once if enough are free. */
     public synchronized void add(GpuRequest request) {
         leases.add(request, clock.get());
-        look();
+        isChangedBetween = look();
     }
 
-    /** Removes a request from the line. */
-    public synchronized void remove(GpuRequest request) {
-        leases.remove(request);
-        look();
+    /** Removes requests from the queue. The next {@link #look} hands out what they were keeping. */
+    public synchronized void remove(RunningProcess process) {
+        leases.remove(process);
     }
 
     /**
@@ -216,6 +239,11 @@ public final class ReservationBook {
     /** The requests that wait for GPUs, the next one first. */
     public synchronized List<GpuRequest> line() {
         return leases.line();
+    }
+
+    /** The queue as this node publishes it. */
+    synchronized QueueReading queue() {
+        return leases.reading();
     }
 
     /** What runs now. A job that has outlived its end, because its time limit was raised or it is slow to exit, has no known end. */
@@ -254,9 +282,13 @@ public final class ReservationBook {
         Moment moment = clock.get();
         Instant now = moment.time();
         List<Reservation> reserved = lookAtStored(now);
+        Map<String, RunningProcess> before = leases.holders();
         leases.endOld(gpus, moment);
         if (isOpen()) {
             leases.assign(new Leases.Offer(gpus, read, withJobs(reserved, jobs.get()), restart), moment);
+        }
+        if (!leases.holders().equals(before)) {
+            queueListener.run();
         }
         List<Reservation> programs =
                 leases.reservations().stream().map(each -> observed(each, now)).toList();

@@ -12,7 +12,6 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
-import org.corelink.node.label.Maintenance;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
@@ -55,21 +54,12 @@ record ReservationMessages(
                                 + ". Reserving needs an account with a role on that node.";
             case MAINTENANCE ->
                 node.flatMap(known -> known.maintenance(start()))
-                                .map(maintenance -> inMaintenance(host, maintenance, time))
+                                .map(maintenance -> maintenance.describe(host, time))
                                 .orElse(host + " is in maintenance.")
                         + " It takes no new reservations during that time.";
             case NOTHING -> subject(request.gpus()) + " not reserved.";
             case FAILED -> host + " couldn't save the change. See CoreLink's log on that node for the cause.";
         };
-    }
-
-    /** {@code "ws3 is in maintenance until 18:00."} */
-    static String inMaintenance(String host, Maintenance maintenance, Function<Instant, String> time) {
-        return host + " is in maintenance"
-                + maintenance
-                        .plannedEnd()
-                        .map(end -> " until " + time.apply(end))
-                        .orElse("") + ".";
     }
 
     String needsEncryption() {

@@ -22,9 +22,7 @@ import org.corelink.cluster.Quantity;
 import org.corelink.feature.reservation.ReservationControl.Result;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.NodeId;
-import org.corelink.job.local.JobRecorder;
 import org.corelink.linux.RunningProcess;
-import org.corelink.local.LocalCommand;
 import org.corelink.local.TerminalTime;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.NodeSources.NodeSource;
@@ -46,7 +44,7 @@ public final class ReservationService implements ReservationControl {
 
     private final NodeId self;
     private final Path data;
-    private final AllocationWatch jobs;
+
     private final ReservationBook book;
     private final PlanBook plans;
     private final ReservationExchange exchange;
@@ -93,7 +91,7 @@ public final class ReservationService implements ReservationControl {
         this.audit = audit;
         this.view = view;
         this.publish = publish;
-        this.jobs = jobs;
+
         this.data = data;
         book = new ReservationBook(data, jobs::allocations);
         plans = new PlanBook(data);
@@ -104,20 +102,23 @@ public final class ReservationService implements ReservationControl {
     PlanReading plans() {
         return exchange.plans(
                 plans.plans(),
-                book.line().stream().map(GpuRequest::user).distinct().toList());
+                queue().groups().stream()
+                        .map(QueueReading.Group::user)
+                        .distinct()
+                        .toList());
     }
 
     QueueReading queue() {
-        return QueueReading.of(book.line());
+        return book.queue();
     }
 
     public ReservationReading reading() {
         return exchange.reading(book.current());
     }
 
-    /** Starts to give GPUs to commands {@code corelink --run} of this node. */
-    List<LocalCommand> startRuns(JobRecorder recorder) {
-        return new RunService(book, recorder, jobs::renew, view, accounts, audit, publish).commands();
+    /** The queue for {@code corelink run} works on it too. */
+    ReservationBook book() {
+        return book;
     }
 
     Map<String, RunningProcess> holders() {

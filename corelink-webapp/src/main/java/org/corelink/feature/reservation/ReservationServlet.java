@@ -76,7 +76,7 @@ public final class ReservationServlet extends FormServlet {
         Optional<String> commands = view.get()
                 .node(id)
                 .filter(_ -> result.isDone())
-                .map(node -> HeldGpus.commands(
+                .map(node -> HeldGpus.shellCommand(
                         node,
                         TypedRequest.toEnd(request.getRemoteUser(), String.join(",", request.getParameterValues("gpu")))
                                 .gpus()));

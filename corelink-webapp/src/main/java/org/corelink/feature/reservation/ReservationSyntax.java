@@ -32,13 +32,14 @@ public final class ReservationSyntax {
     static final Option NOTE = Option.value("--note", "TEXT", "Tell others what it's for, in up to 40 characters.");
     static final Option ALL = Option.flag("--all", "Release all your reservations.");
 
-    /** Another node's name gets an explanation. */
+    static final Option REASON = Option.value("--reason", "TEXT", "Tell everyone why, in up to 32 characters.");
+
     private static final Option UNLISTED_NODE = Option.value(NODE.name(), NODE.label(), "");
 
     /** {@code lib/run} reads these options, because it must find the program, and also works with the servers of earlier releases. */
     public static final CommandSyntax RUN = new CommandSyntax(
             "run",
-            "Run a command on this node's free GPUs, or queue for them",
+            "Run a command on free GPUs, or queue for them",
             "The command gets CUDA_VISIBLE_DEVICES, and keeps its GPUs until it exits, or until the end of --for or"
                     + " --until. It isn't killed then. Your reserved GPUs are used first, and stay reserved afterward."
                     + " Other users' reserved GPUs are never used.",
@@ -49,12 +50,30 @@ public final class ReservationSyntax {
                             + " (default: your shell)."),
             List.of(
                     COUNT,
+                    new Option(
+                            List.of("-d", "--detach"),
+                            CommandSyntax.Arity.NONE,
+                            "",
+                            "Queue the job, print its ID and return. It keeps running after you log out, and its"
+                                    + " output goes to a log."),
+                    Option.value("--name", "NAME", "Name the job, in up to 40 characters (default: its script)."),
+                    Option.value(
+                            "--output",
+                            "FILE",
+                            "With -d, append the output to this file (default: a new file in"
+                                    + " ~/.local/state/corelink)."),
+                    Option.value(
+                            NODE.name(),
+                            NODE.label(),
+                            "Run it on this node over SSH, or with any on the one that can start it first."),
                     SEARCH,
                     FOR,
                     UNTIL,
+                    Option.flag("--json", "With -d, print the job's ID as JSON."),
                     Option.flag("--no-wait", "Exit with code 7 instead of waiting if too few GPUs are free.")),
             List.of(
                     "corelink run -n 2 -- python train.py",
+                    "corelink run -d --node any --name lr-3e-4 -- python train.py --lr 3e-4",
                     "corelink run --search 'vram>=40' BATCH=64 ./train.sh",
                     "corelink run"));
 
@@ -62,10 +81,10 @@ public final class ReservationSyntax {
             "reserve",
             "Reserve GPUs for a period of time",
             "Takes free GPUs on this node, or on another one if this node doesn't have enough, for up to 7 days."
-                + " Prints the ssh command and the environment variables to use them. To change the end of your"
-                + " reservation, name its GPUs with --gpu. A reservation tells others that you need the GPUs, but"
-                + " doesn't lock them. corelink run gives you your reserved GPUs first, and never gives them to anyone"
-                + " else. Exits with 6 if no node has that many GPUs, and with 7 if too few are free.",
+                + " Prints the command to use them. To change the end of your reservation, name its GPUs with --gpu. A"
+                + " reservation tells others that you need the GPUs, but doesn't lock them. corelink run gives you"
+                + " your reserved GPUs first, and never gives them to anyone else. Exits with 6 if no node has that"
+                + " many GPUs, and with 7 if too few are free.",
             new Operands("N", false, "Same as -n N."),
             List.of(COUNT, UNTIL, FOR, FROM, NODE, GPU, SEARCH, NOTE, JSON),
             List.of(
@@ -84,23 +103,23 @@ public final class ReservationSyntax {
 
     public static final CommandSyntax DRAIN = new CommandSyntax(
             "drain",
-            "Start maintenance: keep new jobs off this node",
+            "Start maintenance: keep new jobs off a node",
             "Its GPUs aren't offered as free, it takes no new reservations or corelink run jobs, and its alerts are"
                     + " silenced. Running jobs continue. Without --for or --until, maintenance lasts until you run"
                     + " corelink undrain. Slurm and Kubernetes have their own drain commands. Needs the admin role.",
-            new Operands("NODE", false, ""),
-            List.of(FOR, UNTIL, UNLISTED_NODE, JSON),
+            new Operands("NODE", false, "Another node, which is reached over SSH (default: this one)."),
+            List.of(FOR, UNTIL, REASON, UNLISTED_NODE, JSON, CommandSyntax.FORWARDED),
             List.of(
                     "sudo corelink drain",
-                    "sudo corelink drain --for 4h",
+                    "corelink drain ws3 --for 4h --reason 'new fan'",
                     "sudo corelink drain --until tomorrow 9:00"));
 
     public static final CommandSyntax UNDRAIN = new CommandSyntax(
             "undrain",
-            "End maintenance on this node",
+            "End maintenance on a node",
             "Needs the admin role.",
             DRAIN.operands(),
-            List.of(UNLISTED_NODE, JSON),
+            List.of(UNLISTED_NODE, JSON, CommandSyntax.FORWARDED),
             List.of("sudo corelink undrain"));
 
     private ReservationSyntax() {}

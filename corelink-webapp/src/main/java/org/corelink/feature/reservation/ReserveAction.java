@@ -149,12 +149,14 @@ final class ReserveAction {
 
               %s
 
-            On %s, corelink run uses your reserved GPUs first and sets these variables for you.
+            That opens a shell with these GPUs. Any corelink run on %s uses your reserved GPUs first.
             To change the end: corelink reserve %s%s --until TIME
             To release early:  %s\
             """.formatted(
                         held.describe(time),
-                        HeldGpus.commands(held.node(), held.gpus()).replace("\n", "\n  "),
+                        held.node().self()
+                                ? HeldGpus.runCommand(held.node(), held.gpus())
+                                : HeldGpus.shellCommand(held.node(), held.gpus()),
                         held.node().name(),
                         held.options(),
                         held.start() == null ? "" : " --from " + held.start(),
@@ -227,7 +229,7 @@ final class ReserveAction {
                             ? "Use " + NodeNames.option(node)
                             : NodeNames.needsEncryption(node, VERB, withoutNode())));
         }
-        String asleep = RunService.asleep(
+        String asleep = RunMessages.asleep(
                 view, count, new GpuSearch(picker.query(), request.caller().person(), () -> view));
         if (!asleep.isEmpty()) {
             return Optional.of(asleep);

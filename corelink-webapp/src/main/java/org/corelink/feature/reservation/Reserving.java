@@ -3,6 +3,7 @@ package org.corelink.feature.reservation;
 import jakarta.servlet.http.HttpServlet;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,10 @@ import org.corelink.feature.reservation.ReservationService.Accounts;
 import org.corelink.files.FolderWatch;
 import org.corelink.gossip.NodeId;
 import org.corelink.gpu.Gpu;
+import org.corelink.job.QueueOrder;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.local.JobRecorder;
+import org.corelink.linux.RunningProcess;
 import org.corelink.local.LocalCommand;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.HostReading;
@@ -42,7 +46,8 @@ public final class Reserving implements Feature {
     /** Empty if this node publishes nothing about its users. */
     private final Optional<ReservationService> service;
 
-    private final Optional<JobRecorder> recorder;
+    private final Optional<RunQueue> queue;
+    private final List<LocalCommand> runCommands;
 
     // Guarded by this.
     private Optional<SimulatedPlans> simulated = Optional.empty();
@@ -52,11 +57,19 @@ public final class Reserving implements Feature {
      *
      * @param recorder empty if this node publishes nothing about its users
      * @param publish makes this node publish what has changed; returns at once
+     * @param sampleGpus makes it read its GPUs; returns at once
      */
-    public Reserving(Console console, Path data, Optional<JobRecorder> recorder, Accounts accounts, Runnable publish) {
+    public Reserving(
+            Console console,
+            Path data,
+            Optional<JobRecorder> recorder,
+            QueueOrder order,
+            Accounts accounts,
+            Runnable publish,
+            Runnable sampleGpus) {
         this.console = console;
         jobs = console.run(AllocationWatch.start(this::gpus, publish));
-        this.recorder = recorder;
+
         service = recorder.isPresent()
                 ? Optional.of(new ReservationService(
                         console.get(NodeId.class),
@@ -72,6 +85,23 @@ public final class Reserving implements Feature {
         service.ifPresent(running -> recorder.orElseThrow().useLeases(running::holders));
         service.ifPresent(running -> console.get(FolderWatch.class)
                 .repeat("the check for a pending reboot", FolderWatch.ROUND, running::readRestart));
+        Optional<RunMessages> messages = service.map(running -> new RunMessages(running.book(), console::view));
+        queue = messages.map(texts -> console.run(new RunQueue(
+                texts.book(),
+                order,
+                recorder.orElseThrow(),
+                texts,
+                console.get(AuditLog.class),
+                new RunQueue.Node(publish, sampleGpus, jobs::renew))));
+        runCommands = queue.map(runs ->
+                        new RunService(runs, recorder.orElseThrow(), messages.orElseThrow(), accounts).commands())
+                .orElse(List.of());
+        queue.ifPresent(RunQueue::start);
+    }
+
+    /** Cancels those of these {@code corelink run} commands that are still queued, and returns them. */
+    public List<RunningProcess> cancel(Collection<RunningProcess> commands) {
+        return queue.map(runs -> runs.cancel(commands)).orElse(List.of());
     }
 
     /** Simulated nodes start after the features. */
@@ -97,13 +127,19 @@ public final class Reserving implements Feature {
 
     @Override
     public List<LocalCommand> localCommands() {
+        // Commands can only connect from now on.
+        service.ifPresent(running -> running.book().openAfter(RunService.RETURN));
         Stream<LocalCommand> reserving = service.map(running -> Stream.concat(
-                        running.startRuns(recorder.orElseThrow()).stream(),
-                        new ReservationCommands(running.desk()).commands().stream()))
+                        runCommands.stream(), new ReservationCommands(running.desk()).commands().stream()))
                 .orElseGet(() -> ReservationCommands.refusing(TURNED_OFF).stream());
         DrainCommands drain =
                 new DrainCommands(console.get(LabelWatch.class), console::view, console.get(AuditLog.class));
-        return Stream.concat(reserving, drain.commands().stream()).toList();
+        JobTracker tracker = console.get(JobTracker.class);
+        Placement placement = new Placement(
+                console::view, filter -> tracker.records(Instant.now().minusSeconds(60), filter));
+        return Stream.of(reserving, drain.commands().stream(), Stream.of(placement.command()))
+                .flatMap(commands -> commands)
+                .toList();
     }
 
     @Override

@@ -10,8 +10,11 @@ import java.time.zone.ZoneRules;
 import java.util.List;
 import org.corelink.files.PeriodEnd;
 import org.corelink.files.TypedEnd;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.linux.Uptime;
 import org.corelink.local.ClientTerminal;
+import org.corelink.local.CommandSyntax;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.search.Query;
 import org.corelink.search.Query.QueryResult;
@@ -44,7 +47,11 @@ record RunQuestion(
         @Nullable Duration since,
         Duration waited,
         String program,
-        ZoneRules zone) {
+        ZoneRules zone,
+        Submission submission) {
+    /** Adds the fields of a {@link Submission}. Only sent with {@code --name} or {@code --detach}. */
+    static final String WITH_SUBMISSION = "corelink-run-3";
+
     /** Of 0.02.1, and of builds before it, which understand only unique names of GPUs. */
     static final String FIRST = "corelink-run-2";
 
@@ -52,8 +59,37 @@ record RunQuestion(
     static final String FLAG_FORM = "corelink-run-2-flag";
 
     static final String FORMER = "corelink-run-1";
-    private static final int MAX_BYTES = 2_048;
+    private static final int MAX_BYTES = 4_096;
     private static final int MOST = 999;
+
+    /**
+     * What {@code --name} and {@code --detach} add.
+     *
+     * @param name empty to name the job after its script
+     * @param log the absolute path of a detached job's output; empty in the foreground
+     * @param words how many of the process's last arguments are the command; negative if unknown
+     */
+    record Submission(String name, String log, int words) {
+        static final Submission NONE = new Submission("", "", -1);
+
+        Submission {
+            if (!name.isEmpty() && (name.isBlank() || !PrintableText.isPrintable(name, JobLabels.MAX_NAME))) {
+                throw new IllegalArgumentException(
+                        "--name must have 1 to " + JobLabels.MAX_NAME + " printable characters.");
+            }
+            if (!log.isEmpty()
+                    && (!log.startsWith("/")
+                            || log.contains("\uFFFD")
+                            || !PrintableText.isPrintable(log, JobCommand.MAX_LOG_LENGTH))) {
+                throw new IllegalArgumentException("The log's path can have at most " + JobCommand.MAX_LOG_LENGTH
+                        + " printable characters. Choose another one with --output.");
+            }
+        }
+
+        boolean isDetached() {
+            return !log.isEmpty();
+        }
+    }
 
     /**
      * Reads the texts that {@code lib/run} sends. Each ends with a zero byte.
@@ -64,7 +100,7 @@ record RunQuestion(
     static RunQuestion read(InputStream in) throws IOException {
         String first = text(in);
         boolean isFormer = first.equals(FORMER);
-        if (!isFormer && !first.equals(FIRST) && !first.equals(FLAG_FORM)) {
+        if (!List.of(FORMER, FIRST, FLAG_FORM, WITH_SUBMISSION).contains(first)) {
             throw new IOException("the sender is not corelink --run");
         }
         String process = text(in);
@@ -83,6 +119,9 @@ record RunQuestion(
         Duration waited = isFormer ? time : waited(time);
         ZoneRules zone = ClientTerminal.parseZone(text(in));
         String program = PrintableText.clean(text(in), Reservation.MAX_PURPOSE);
+        Submission submission = first.equals(WITH_SUBMISSION)
+                ? new Submission(text(in), text(in), (int) Math.min(Integer.MAX_VALUE, number(text(in))))
+                : Submission.NONE;
         // A command that asks again after a restart of the console means the time at which it was typed.
         Instant typed = Instant.now().minus(waited);
         // The value of --until comes with that word in front.
@@ -94,11 +133,12 @@ record RunQuestion(
                 read,
                 read == null ? "" : read.text(typed, zone),
                 waits,
-                waits && !first.equals(FIRST),
+                waits && (isFormer || first.equals(FLAG_FORM)),
                 isFormer ? null : time,
                 waited,
                 program,
-                zone);
+                zone,
+                submission);
     }
 
     private static Duration waited(Duration since) {
@@ -125,18 +165,26 @@ record RunQuestion(
 
     /** The program and its arguments, given the command line of {@code lib/run}; empty for a shell. */
     List<String> command(List<String> arguments) {
+        if (submission.words >= 0 && submission.words <= arguments.size()) {
+            return arguments.subList(arguments.size() - submission.words, arguments.size());
+        }
         // The interpreter, the script and the verb come first.
         for (int i = 3; i < arguments.size() && !program.isEmpty(); i++) {
             String word = arguments.get(i);
             boolean isProgram = PrintableText.clean(word.substring(word.lastIndexOf('/') + 1), Reservation.MAX_PURPOSE)
                     .equals(program);
-            if (isProgram
-                    && !word.matches("(?s)[A-Za-z_]\\w*+=.*+")
-                    && !arguments.get(i - 1).matches("-n|--(?:gpus|search|for|until|port)")) {
+            if (isProgram && !word.matches("(?s)[A-Za-z_]\\w*+=.*+") && !takesValue(arguments.get(i - 1))) {
                 return arguments.subList(i, arguments.size());
             }
         }
         return program.isEmpty() ? List.of() : List.of(program);
+    }
+
+    private static boolean takesValue(String word) {
+        return word.equals("--port")
+                || ReservationSyntax.RUN.options().stream()
+                        .anyMatch(
+                                option -> option.names().contains(word) && option.arity() != CommandSyntax.Arity.NONE);
     }
 
     /** Whether the command is of a former release. */

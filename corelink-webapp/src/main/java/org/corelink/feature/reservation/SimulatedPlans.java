@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.QueueOrder;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeState;
 import org.corelink.node.reservation.ReservationAnswer;
@@ -97,8 +98,10 @@ final class SimulatedPlans {
     private QueueReading queue(NodeId node, NodeState state, List<String> users) {
         long uptime = Objects.requireNonNullElse(state.uptimeSeconds(), 0L);
         long since = queuedSince.computeIfAbsent(node, _ -> Math.max(0, uptime - QUEUED_FOR.toSeconds()));
-        return new QueueReading(users.stream()
-                .map(user -> new QueueReading.Group(1, 2, since, user, "finetune.py"))
-                .toList());
+        return new QueueReading(
+                users.stream()
+                        .map(user -> new QueueReading.Group(1, 2, since, user, "finetune.py"))
+                        .toList(),
+                QueueOrder.FAIR);
     }
 }

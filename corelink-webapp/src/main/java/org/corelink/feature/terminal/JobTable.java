@@ -43,6 +43,11 @@ public final class JobTable {
 
     /** The lines to print for the result of a search, which may be empty. */
     public static List<String> lines(JobList list, String search, ClientTerminal terminal) {
+        return lines(list, search, counts(list), terminal);
+    }
+
+    /** The same with another summary. */
+    static List<String> lines(JobList list, String search, List<String> counts, ClientTerminal terminal) {
         JobTable table = new JobTable(list, terminal);
         List<String> lines = new ArrayList<>();
         List<String> sentences = new ArrayList<>();
@@ -51,9 +56,9 @@ public final class JobTable {
         } else {
             lines.addAll(table.rows());
             lines.add("");
-            sentences.add(table.summary());
+            sentences.add(String.join(" · ", counts));
         }
-        sentences.addAll(table.notes());
+        sentences.addAll(notes(list));
         sentences.addAll(JobQuery.parse(search).conversions());
         sentences.forEach(
                 text -> lines.addAll(TextTable.wrap(text, terminal.columns().orElse(TextTable.WHOLE))));
@@ -108,17 +113,17 @@ public final class JobTable {
         };
     }
 
-    private String summary() {
+    static List<String> counts(JobList list) {
         return JobList.groups().stream()
                 .filter(group -> list.count(group) > 0)
                 .map(group -> Quantity.count(list.count(group)) + " " + group.key()
                         + (group == State.FINISHED
                                 ? " in the last " + list.period().text()
                                 : ""))
-                .collect(Collectors.joining(" · "));
+                .toList();
     }
 
-    private List<String> notes() {
+    static List<String> notes(JobList list) {
         Map<UnlistedNode.Reason, List<String>> hosts = list.unlisted().stream()
                 .collect(Collectors.groupingBy(
                         UnlistedNode::reason,

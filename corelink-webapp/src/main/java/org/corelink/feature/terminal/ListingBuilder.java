@@ -56,6 +56,15 @@ record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, I
         return new Listing(totals(), rows, all.size());
     }
 
+    /** A sentence for each node in maintenance. */
+    List<String> maintenance() {
+        return view.nodes().stream()
+                .flatMap(node -> node.maintenance(now).stream()
+                        .map(maintenance -> StyledLine.printable(
+                                maintenance.describe(node.name(), new TerminalTime(now, zone)::format))))
+                .toList();
+    }
+
     Totals totals() {
         SequencedMap<String, Long> byState = new LinkedHashMap<>();
         for (MemberState state : MemberState.values()) {

@@ -37,6 +37,9 @@ record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster) {
         lines.add(field("Encryption", describe(encryption), Style.PLAIN, color));
         encryption.advice().forEach(advice -> lines.add(field("", advice, Style.WARNING, color)));
         lines.add(field("Nodes", NodeList.states(totals), Style.PLAIN, color));
+        cluster.maintenance().stream()
+                .limit(MAX_ALERTS)
+                .forEach(text -> lines.add(field("", text, Style.PLAIN, color)));
         lines.add(field("GPUs", gpus(totals), Style.PLAIN, color));
         List<NodeAlert> alerts = cluster.alerts();
         lines.add(field("Alerts", alertCount(totals), alerts.isEmpty() ? Style.PLAIN : Style.WARNING, color));

@@ -1,6 +1,7 @@
 package org.corelink.feature.terminal;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +13,9 @@ import org.corelink.api.ApiResponse;
 import org.corelink.api.Snapshot;
 import org.corelink.feature.Feature;
 import org.corelink.feature.alert.AlertList;
+import org.corelink.feature.ending.JobKiller;
 import org.corelink.feature.event.CardRecords;
-import org.corelink.feature.job.JobList;
-import org.corelink.feature.job.JobListJson;
-import org.corelink.feature.job.JobPeriod;
+import org.corelink.feature.job.JobLookup;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.local.ClientTerminal;
 import org.corelink.local.CommandArguments;
@@ -30,6 +30,7 @@ import org.corelink.shared.JsonObject;
 /** The local commands that read the state of the cluster. */
 public final class TerminalFeature implements Feature {
     private static final int OK = 200;
+    private static final int MAX_MAINTENANCE_NOTES = 5;
 
     private final ServerFacts server;
     private final Sources sources;
@@ -40,6 +41,7 @@ public final class TerminalFeature implements Feature {
             Supplier<AlertList> alerts,
             Supplier<CardRecords> cards,
             Supplier<JobTracker> jobs,
+            JobKiller killer,
             Function<ApiRequest, ApiResponse> api) {}
 
     public TerminalFeature(ServerFacts server, Sources sources) {
@@ -57,27 +59,30 @@ public final class TerminalFeature implements Feature {
                         "--nodes",
                         TerminalSyntax.NODES,
                         (request, arguments) -> nodes(request, NodesOptions.of(arguments, true))),
-                LocalCommand.forViewers(TerminalSyntax.JOBS, this::jobs),
+                LocalCommand.forViewers(
+                        TerminalSyntax.JOBS,
+                        (request, arguments) -> new JobsAction(jobs(request), arguments, request.terminal()).run()),
+                LocalCommand.forAnyone(
+                        JobSyntax.LOGS,
+                        (request, arguments) -> new LogsAction(
+                                        jobs(request),
+                                        arguments,
+                                        sources.killer().runProcesses())
+                                .run()),
+                LocalCommand.forAnyone(
+                        JobSyntax.WAIT, (request, arguments) -> new WaitAction(jobs(request), arguments).run()),
+                LocalCommand.forAnyone(
+                        JobSyntax.KILL,
+                        (request, arguments) ->
+                                new KillAction(jobs(request), sources.killer(), arguments, request.terminal()).run()),
                 LocalCommand.forViewers(TerminalSyntax.MODELS, this::models),
                 LocalCommand.forViewers("status", this::status),
                 LocalCommand.forViewers("gpu-report", this::gpuReport),
                 LocalCommand.forViewers("api", this::api));
     }
 
-    private LocalReply jobs(LocalRequest request, CommandArguments arguments) throws CommandException {
-        Snapshot snapshot = sources.snapshots().get();
-        String search = TerminalSyntax.search(arguments);
-        JobPeriod period = arguments.has(TerminalSyntax.ALL) ? JobPeriod.ALL : JobPeriod.HOUR;
-        JobList all = JobList.of(sources.jobs().get(), period, snapshot.view(), snapshot.time());
-        JobList list;
-        try {
-            list = all.search(search, request.caller().person(), snapshot.view());
-        } catch (IllegalArgumentException e) {
-            throw CommandException.usage(String.valueOf(e.getMessage()));
-        }
-        return arguments.has(CommandSyntax.JSON)
-                ? LocalReply.ok(new String(JobListJson.write(list, snapshot.view()), StandardCharsets.UTF_8))
-                : reply(JobTable.lines(list, search, request.terminal()));
+    private JobLookup jobs(LocalRequest request) {
+        return JobLookup.of(sources.jobs().get(), sources.snapshots().get().view(), request.caller());
     }
 
     private LocalReply models(LocalRequest request, CommandArguments arguments) {
@@ -103,10 +108,15 @@ public final class TerminalFeature implements Feature {
             return response.status() == OK ? LocalReply.ok(body(response)) : LocalReply.notUnderstood();
         }
         Listing listing = builder.build(selection, request.caller().person());
-        return reply(
-                options.output() == NodesOptions.Output.NAMES
-                        ? NodeList.names(listing)
-                        : NodeList.lines(listing, options, terminal.columns(), terminal.color()));
+        if (options.output() == NodesOptions.Output.NAMES) {
+            return reply(NodeList.names(listing));
+        }
+        List<String> lines = new ArrayList<>(NodeList.lines(listing, options, terminal.columns(), terminal.color()));
+        terminal.columns()
+                .ifPresent(width -> builder.maintenance().stream()
+                        .limit(MAX_MAINTENANCE_NOTES)
+                        .forEach(text -> lines.addAll(TextTable.wrap(text, width))));
+        return reply(lines);
     }
 
     /** For a container, {@code --json} also has fields that only Docker knows. The full command line adds them to {@code --server-json}. */

@@ -11,9 +11,8 @@ import org.corelink.local.CommandSyntax.Option;
 /** The commands that list the cluster. */
 public final class TerminalSyntax {
 
-    public static final Option ALL = Option.flag(
-            "--all",
-            "Include the jobs that ended more than an hour ago: 30 days for this node, and up to 7 for others.");
+    public static final Option ALL =
+            Option.flag("--all", "Include all finished jobs: 30 days for this node, and up to 7 for others.");
 
     static final Option SEARCH = Option.value("--search", "SEARCH", "The same as the argument SEARCH.");
     static final Option SORT = Option.value(
@@ -46,12 +45,14 @@ public final class TerminalSyntax {
     public static final CommandSyntax JOBS = new CommandSyntax(
             "jobs",
             "List running, queued and finished jobs, and reservations",
-            "",
+            "In a terminal, it lists active jobs and your recent results, and a search covers 24 hours. Piped output"
+                    + " and --json have the last hour's results. An ID such as 17 or ws2/17 shows that job in detail.",
             Operands.search(
                     "Show only the jobs that match, such as mine, pending, train.py, -finished, -u anna or 'util<30'."),
-            List.of(SEARCH, ALL, JSON),
+            List.of(SEARCH, ALL, JSON, CommandSyntax.FORWARDED),
             List.of(
                     "corelink jobs",
+                    "corelink jobs 17",
                     "corelink jobs mine",
                     "corelink jobs --all failed",
                     "corelink jobs queued node:ws3",

@@ -194,7 +194,7 @@ public final class PublishedHours {
     /** The labels by which hours are grouped. */
     static List<Label> labels(NodeState state) {
         return state.host().system().labels().stream()
-                .filter(label -> !label.name().equals(Label.MAINTENANCE))
+                .filter(label -> !Label.isOfMaintenance(label.name()))
                 .toList();
     }
 

@@ -133,6 +133,11 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
         return labels().starter() != JobLabels.Starter.OTHER;
     }
 
+    /** Whether it was started with {@code corelink run -d}. */
+    public boolean isDetached() {
+        return labels().starter() == JobLabels.Starter.DETACHED;
+    }
+
     /** How many GPUs it has, had or needs. */
     public int gpuCount() {
         return hasStarted() ? gpus.size() : labels().requestedGpus();

@@ -73,7 +73,10 @@ public record JobStatus(
 
     /** See {@link JobResult#describe}; empty unless it is over. */
     public String resultText() {
-        return result == null ? "" : result.describe();
+        return result == null
+                ? ""
+                : (!job.hasStarted() && result.boot().isPresent() ? "lost from the queue because " : "")
+                        + result.describe();
     }
 
     public boolean isResultUnknown() {

@@ -45,6 +45,10 @@ public final class JobTracker {
     private @Nullable Instant started;
     private long sampledNanos;
     private long version = -1;
+
+    /** The version of the records that the lists have, which can be ahead of the last {@link #look}. */
+    private long listedVersion = -1;
+
     private volatile Lists lists = new Lists(List.of(), List.of(), _ -> true, Instant.EPOCH);
 
     private record Lists(List<JobStatus> open, List<JobStatus> ended, Predicate<NodeId> online, Instant time) {}
@@ -124,17 +128,34 @@ public final class JobTracker {
             return List.of();
         }
         version = latest;
-        Set<NodeId> online = view.nodes().stream()
-                .filter(NodeView::isAlive)
-                .map(NodeView::id)
-                .collect(Collectors.toSet());
-        rebuild(view.byId(), online::contains, isSample, now);
+        rebuild(view, isSample, now);
         reported.retainAll(lists.ended.stream().map(status -> status.job().id()).collect(Collectors.toSet()));
         return lists.ended.stream()
                 .filter(status -> status.isFinal()
                         && !result(status).noticed().isBefore(first)
                         && reported.add(status.job().id()))
                 .toList();
+    }
+
+    /** Brings the lists up to date for a command, which must see the job that was submitted just before. */
+    public synchronized void refresh(ClusterView view, Moment now) {
+        if (started != null && replicas.version() != listedVersion) {
+            rebuild(view, false, now);
+        }
+    }
+
+    /** The matching records that are unfinished or ended since that time. */
+    public List<JobPart> records(Instant since, Predicate<JobPart> filter) {
+        return replicas.select(since, filter).stream().filter(filter).toList();
+    }
+
+    private void rebuild(ClusterView view, boolean isSample, Moment now) {
+        listedVersion = replicas.version();
+        Set<NodeId> online = view.nodes().stream()
+                .filter(NodeView::isAlive)
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
+        rebuild(view.byId(), online::contains, isSample, now);
     }
 
     private void rebuild(Map<NodeId, NodeView> nodes, Predicate<NodeId> online, boolean isSample, Moment now) {
@@ -144,7 +165,18 @@ public final class JobTracker {
         Map<String, ProgressWatch> next = new HashMap<>();
         List<JobStatus> open = new ArrayList<>();
         for (List<JobPart> parts : jobs) {
-            if (!JobOutcome.isOver(parts, online, now.time())) {
+            JobPart first = parts.getFirst();
+            if (first.record().isQueued()) {
+                if (online.test(first.node())) {
+                    open.add(new JobStatus(
+                            new Job(parts, List.of()),
+                            JobState.QUEUED,
+                            JobStatus.Progress.NONE,
+                            List.of(),
+                            null,
+                            false));
+                }
+            } else if (!JobOutcome.isOver(parts, online, now.time())) {
                 ProgressWatch watch = parts.stream()
                         .map(part -> watches.get(part.id()))
                         .filter(Objects::nonNull)
@@ -167,10 +199,7 @@ public final class JobTracker {
                 .filter(part -> !part.record().isOver())
                 .map(part -> nodes.get(part.node()))
                 .anyMatch(node -> node != null && node.isAlive());
-        if (!job.hasStarted()) {
-            return Optional.of(new JobStatus(job, JobState.QUEUED, JobStatus.Progress.NONE, List.of(), null, false))
-                    .filter(_ -> isOnline);
-        }
+
         if (job.records()
                 .allMatch(record -> record.labels().starter() == JobLabels.Starter.SLURM
                         && record.gpus().stream().noneMatch(JobRecord.GpuUse::wasUsed))) {

@@ -20,6 +20,12 @@ public final class KillCommands {
         if (JOB_ID.matcher(job.jobId()).matches()) {
             return List.of("scancel " + job.jobId());
         }
+        if (!job.hasStarted()) {
+            return job.parts().stream()
+                    .filter(part -> HOST_NAME.matcher(part.host()).matches())
+                    .map(part -> "ssh " + part.host() + " corelink kill " + part.shortId())
+                    .toList();
+        }
         Map<String, List<Long>> processes = new TreeMap<>();
         job.parts().stream()
                 .filter(part -> HOST_NAME.matcher(part.host()).matches())

@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param launchers those that are still running
  * @param exit the result so far, if a launcher has exited
  * @param killed when it was killed through CoreLink
+ * @param wrapper of a detached job, until it has reported the exit
+ * @param reported the exit status according to that wrapper
  */
 record Checkpoint(
         String boot,
@@ -32,11 +34,20 @@ record Checkpoint(
         List<Launcher> launchers,
         @Nullable ProcessContainer container,
         @Nullable Exit exit,
-        @Nullable Instant killed) {
+        @Nullable Instant killed,
+        @Nullable RunningProcess wrapper,
+        @Nullable Integer reported) {
+    /** That of a job that has just been found or submitted. */
+    static Checkpoint of(
+            String boot, Instant time, @Nullable RunningProcess command, @Nullable RunningProcess wrapper) {
+        return new Checkpoint(boot, time, command, List.of(), null, null, null, wrapper, null);
+    }
+
     void write(JsonFields json) {
         json.requiredText("boot", boot)
                 .number("time", JobRecordJson.millis(time))
                 .number("killed", JobRecordJson.millis(killed))
+                .number("reported", reported)
                 .objects(
                         "launchers",
                         launchers,
@@ -45,6 +56,9 @@ record Checkpoint(
                                 .text("kind", EnumWords.of(each.kind())));
         if (command != null) {
             json.object("command", fields -> write(fields, command));
+        }
+        if (wrapper != null) {
+            json.object("wrapper", fields -> write(fields, wrapper));
         }
         if (container != null) {
             json.text("container", container.id()).text("engine", container.program());
@@ -61,6 +75,7 @@ record Checkpoint(
 
     static Checkpoint read(JsonObject json) {
         JsonObject command = json.object("command");
+        JsonObject wrapper = json.object("wrapper");
         JobState state = json.constant("state", JobState.RUNNING);
         return new Checkpoint(
                 json.requiredText("boot"),
@@ -77,7 +92,9 @@ record Checkpoint(
                                 id, json.text("engine").equals(Optional.of("podman")) ? "podman" : "docker"))
                         .orElse(null),
                 state.isOver() ? new Exit(state, DetailJson.readExit(json), json.requiredNumber("uptime")) : null,
-                JobRecordJson.time(json, "killed"));
+                JobRecordJson.time(json, "killed"),
+                wrapper.fields().isEmpty() ? null : process(wrapper),
+                json.number("reported").map(Long::intValue).orElse(null));
     }
 
     private static RunningProcess process(JsonObject json) {

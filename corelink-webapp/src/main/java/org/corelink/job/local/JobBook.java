@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -53,6 +54,10 @@ final class JobBook {
     private final String boot;
     private final NodeJobs records = new NodeJobs();
     private final Set<OpenJob> open = new LinkedHashSet<>();
+    /** The open jobs without those that {@link #setWaiting wait}. */
+    private final Set<OpenJob> active = new LinkedHashSet<>();
+
+    private final Map<RunningProcess, OpenJob> byRunProcess = new HashMap<>();
     private final Map<OpenJob, Checkpoint> restored = new HashMap<>();
 
     /** Jobs of an earlier boot, until it is known how that ended. */
@@ -96,7 +101,7 @@ final class JobBook {
         Checkpoint checkpoint = Objects.requireNonNull(entry.checkpoint());
         if (checkpoint.boot().equals(boot)) {
             OpenJob job = new OpenJob(entry.job(), checkpoint);
-            open.add(job);
+            addOpen(job);
             restored.put(job, checkpoint);
             records.put(entry.job());
         } else if (loaded.server() == ServerState.RUNNING) {
@@ -131,11 +136,14 @@ final class JobBook {
 
     private static boolean isStoppedByShutdown(JobRecord job, Instant shutdown) {
         JobResult result = job.result();
-        return result != null
-                && result.cause() == JobResult.Cause.EXIT
-                && result.exit() != null
-                && SHUTDOWN_EXITS.contains(result.exit())
-                && result.time().isAfter(shutdown.minus(SHUTDOWN));
+        if (result == null || !result.time().isAfter(shutdown.minus(SHUTDOWN))) {
+            return false;
+        }
+        return result.cause() == JobResult.Cause.CANCELLED
+                ? result.source() == JobResult.Source.KERNEL
+                : result.cause() == JobResult.Cause.EXIT
+                        && result.exit() != null
+                        && SHUTDOWN_EXITS.contains(result.exit());
     }
 
     private static JobResult afterReboot(JobRecord job, Tick now) {
@@ -174,12 +182,23 @@ final class JobBook {
         return List.copyOf(open);
     }
 
+    /** The open jobs that need a look every second. */
+    List<OpenJob> active() {
+        return List.copyOf(active);
+    }
+
+    /** A queued job needs none while its command is connected, which proves that it's alive. Returns whether that is a change. */
+    boolean setWaiting(OpenJob job, boolean isWaiting) {
+        return isWaiting ? active.remove(job) : active.add(job);
+    }
+
     /** A job that nobody sees until it is {@linkplain #publish published}. */
     OpenJob create(
             JobLabels labels,
             Instant submitted,
             @Nullable JobCommand command,
             @Nullable RunningProcess runProcess,
+            @Nullable RunningProcess wrapper,
             Tick now) {
         JobRecord record = new JobRecord(
                 ++lastNumber,
@@ -191,9 +210,22 @@ final class JobBook {
                 null,
                 JobSummary.UNKNOWN,
                 command);
-        OpenJob job = new OpenJob(record, new Checkpoint(boot, now.time(), runProcess, List.of(), null, null, null));
-        open.add(job);
+        OpenJob job = new OpenJob(record, Checkpoint.of(boot, now.time(), runProcess, wrapper));
+        addOpen(job);
         return job;
+    }
+
+    private void addOpen(OpenJob job) {
+        open.add(job);
+        active.add(job);
+        if (job.runProcess() != null) {
+            byRunProcess.put(job.runProcess(), job);
+        }
+    }
+
+    /** The open job of this {@code corelink run}. */
+    Optional<OpenJob> ofRun(RunningProcess process) {
+        return Optional.ofNullable(byRunProcess.get(process));
     }
 
     /** Numbers a record of an earlier release. Returns its open job; null if it is over, or already known. */
@@ -218,8 +250,8 @@ final class JobBook {
             end(record);
             return null;
         }
-        OpenJob job = new OpenJob(record, new Checkpoint(boot, lastAlive, null, List.of(), null, null, null));
-        open.add(job);
+        OpenJob job = new OpenJob(record, Checkpoint.of(boot, lastAlive, null, null));
+        addOpen(job);
         publish(job);
         return job;
     }
@@ -255,6 +287,8 @@ final class JobBook {
 
     void end(OpenJob job, JobResult result) {
         open.remove(job);
+        active.remove(job);
+        byRunProcess.remove(job.runProcess());
         end(job.toRecord().ended(result));
     }
 
@@ -278,15 +312,13 @@ final class JobBook {
         trimmed = records.trim(MAX_RECORDS, expired).orElse(trimmed);
         List<Entry> running = Stream.concat(
                         interrupted.stream(),
-                        open.stream().filter(job -> !job.isQueued()).map(this::entry))
+                        active.stream().filter(job -> !job.isQueued()).map(this::entry))
                 .toList();
         // Until the jobs of the previous boot have their result, its end must stay known.
         Header header = new Header(lastNumber, interrupted.isEmpty() ? server : ServerState.RUNNING, now.time());
         Instant oldest = Stream.concat(
                         Stream.of(trimmed.isAfter(expired) ? trimmed : expired),
-                        open.stream()
-                                .filter(OpenJob::isQueued)
-                                .map(job -> job.toRecord().submitted()))
+                        open.stream().filter(OpenJob::isQueued).map(OpenJob::submitted))
                 .min(Comparator.naturalOrder())
                 .orElseThrow();
         journal.prepare(new JobJournal.Snapshot(header, running, oldest));

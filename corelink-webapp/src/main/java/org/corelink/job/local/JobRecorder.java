@@ -59,9 +59,6 @@ public final class JobRecorder implements AutoCloseable {
     /** The launchers that belong to a record. */
     private final Set<LocalJob> attached = Collections.newSetFromMap(new WeakHashMap<>());
 
-    /** Queued jobs whose command is connected, which proves that it's alive. */
-    private final Set<RunningProcess> connected = new HashSet<>();
-
     /** Slurm's allocations that have or had a record. */
     private final Set<String> allocations = new HashSet<>();
 
@@ -122,29 +119,96 @@ public final class JobRecorder implements AutoCloseable {
         leases = holders;
     }
 
-    /** The job has to wait. After a restart of the server, it keeps its record. */
-    public synchronized void onQueued(RunRequest request) {
-        connected.add(request.process());
-        book.publish(runJob(request, clock.get()));
+    /** The job has to wait. Returns its number, which it keeps after a restart of the server once it is {@linkplain #store stored}. */
+    public synchronized long onQueued(RunRequest request) {
+        OpenJob job = runJob(request, clock.get());
+        book.setWaiting(job, job.isQueued());
+        book.publish(job);
+        return job.number();
+    }
+
+    /** Returns when all changes are on disk. */
+    public void store() {
+        Runnable write;
+        synchronized (this) {
+            write = book.flush(clock.get(), ServerState.RUNNING);
+        }
+        write.run();
+    }
+
+    /** The jobs that wait for GPUs, oldest first. */
+    public synchronized List<RunRequest> queued() {
+        Tick now = clock.get();
+        return book.open().stream()
+                .filter(job -> job.isQueued() && !job.isKilled() && job.runProcess() != null)
+                .map(job -> new RunRequest(
+                        Objects.requireNonNull(job.runProcess()),
+                        job.labels().user(),
+                        job.labels().name(),
+                        job.labels().requestedGpus(),
+                        Duration.between(now.at(Duration.ZERO), job.submitted()),
+                        Objects.requireNonNullElse(job.toRecord().command(), new JobCommand("", "", "")),
+                        job.wrapper()))
+                .toList();
+    }
+
+    /** Whether this {@code corelink run} has an unfinished job. */
+    public synchronized boolean isOpen(RunningProcess process) {
+        return book.ofRun(process).isPresent();
+    }
+
+    public synchronized boolean isQueued(RunningProcess process) {
+        return book.ofRun(process).filter(OpenJob::isQueued).isPresent();
+    }
+
+    /** Whether its job was cancelled or killed through CoreLink. */
+    public synchronized boolean isKilled(RunningProcess process) {
+        return book.ofRun(process).filter(OpenJob::isKilled).isPresent();
+    }
+
+    /** The {@code corelink run} of each unfinished job, by its number. */
+    public synchronized Map<Long, RunningProcess> runProcesses() {
+        return book.open().stream()
+                .filter(job -> job.runProcess() != null)
+                .collect(Collectors.toMap(OpenJob::number, job -> Objects.requireNonNull(job.runProcess())));
+    }
+
+    /** The queued command was told to exit, so it won't ask again, even if it is suspended now. */
+    public synchronized void onRefused(RunningProcess process) {
+        onDisconnected(process);
+        book.ofRun(process).filter(OpenJob::isQueued).ifPresent(job -> book.end(job, job.localResult(clock.get())));
+    }
+
+    /** The wrapper of a detached job reports the exit of its command at that uptime. Returns when that is on disk. */
+    public void onReport(RunningProcess wrapper, int code, Duration uptime) {
+        synchronized (this) {
+            Tick now = clock.get();
+            for (OpenJob job : book.active()) {
+                if (wrapper.equals(job.wrapper())) {
+                    job.onReport(code, now.at(uptime).isAfter(now.time()) ? now.time() : now.at(uptime));
+                    book.save(job);
+                }
+            }
+        }
+        store();
     }
 
     /** The command no longer waits. Unless it has started or asks again, the job is cancelled when its process exits. */
     public synchronized void onDisconnected(RunningProcess process) {
-        if (connected.remove(process)) {
-            Tick now = clock.get();
-            book.open().stream()
-                    .filter(job -> job.isQueued() && process.equals(job.runProcess()))
-                    .forEach(job -> job.update(Set.of(), true, now));
-        }
+        book.ofRun(process)
+                .filter(job -> book.setWaiting(job, false))
+                .filter(OpenJob::isQueued)
+                .ifPresent(job -> job.update(Set.of(), true, clock.get()));
     }
 
-    /** Call this before the command starts, so that no exit is missed. Returns when the record is on disk. */
-    public void onStarted(RunRequest request, List<Integer> gpus) {
-        Runnable write;
+    /** Call this before the command starts, so that no exit is missed. Returns the job's number when its record is on disk. */
+    public long onStarted(RunRequest request, List<Integer> gpus) {
+        long number;
         synchronized (this) {
             Tick now = clock.get();
             OpenJob job = runJob(request, now);
             job.start(now.time(), gpus);
+            book.setWaiting(job, false);
             if (!job.watches(request.process())) {
                 attach(
                         job,
@@ -153,24 +217,26 @@ public final class JobRecorder implements AutoCloseable {
                                 now.seconds()));
             }
             book.publish(job);
-            write = book.flush(now, ServerState.RUNNING);
+            number = job.number();
         }
-        write.run();
+        store();
+        return number;
     }
 
     private OpenJob runJob(RunRequest request, Tick now) {
-        JobLabels labels = JobLabels.of(Starter.RUN, request.user(), request.name(), "", request.gpus());
-        return book.open().stream()
-                .filter(job -> request.process().equals(job.runProcess()))
-                .findFirst()
-                .orElseGet(
-                        () -> book.create(labels, now.at(request.since()), request.command(), request.process(), now));
+        Starter starter = request.wrapper() == null ? Starter.RUN : Starter.DETACHED;
+        JobLabels labels = JobLabels.of(starter, request.user(), request.name(), "", request.gpus());
+        return book.ofRun(request.process())
+                .orElseGet(() -> book.create(
+                        labels, now.at(request.since()), request.command(), request.process(), request.wrapper(), now));
     }
 
     /** CoreLink is about to send a signal. The process's job then counts as stopped, whatever its exit code. */
     public synchronized void onKill(RunningProcess process) {
         Instant now = clock.get().time();
-        book.open().stream().filter(job -> job.onKill(process, now)).forEach(book::save);
+        book.ofRun(process).map(List::of).orElseGet(book::open).stream()
+                .filter(job -> job.onKill(process, now))
+                .forEach(book::save);
     }
 
     /** Takes over a record that an earlier release has kept about this node. */
@@ -215,7 +281,7 @@ public final class JobRecorder implements AutoCloseable {
         List<Reservation> slurm = node.host().reservations().reservations().stream()
                 .filter(each -> each.isOfSlurm() && !each.jobId().isEmpty())
                 .toList();
-        book.open().forEach(job -> followLease(job, holders.get(job.run()), now));
+        book.active().forEach(job -> followLease(job, holders.get(job.run()), now));
         launchers.update(node.gpus(), now.seconds());
         slurm.forEach(allocation -> onAllocation(allocation, now));
         launchers.all().stream()
@@ -225,13 +291,11 @@ public final class JobRecorder implements AutoCloseable {
                 .filter(gpu -> gpu.reading().processes() != null)
                 .map(Gpu::index)
                 .collect(Collectors.toSet());
-        for (OpenJob job : book.open()) {
-            if (job.isQueued() && connected.contains(job.runProcess())) {
-                continue;
-            }
+        for (OpenJob job : book.active()) {
             boolean isHeld = isHeld(job, holders, slurm);
             job.update(readable, isHeld, now);
-            Optional<JobResult> result = isHeld || job.isRunning() ? Optional.empty() : result(job, now);
+            Optional<JobResult> result =
+                    isHeld || job.isRunning() || awaitsReport(job) ? Optional.empty() : result(job, now);
             if (result.isPresent()) {
                 queries.remove(job);
                 book.end(job, result.get());
@@ -271,6 +335,11 @@ public final class JobRecorder implements AutoCloseable {
                         .anyMatch(each -> each.jobId().equals(job.labels().slurmJob()));
     }
 
+    private boolean awaitsReport(OpenJob job) {
+        RunningProcess wrapper = job.wrapper();
+        return wrapper != null && !job.isQueued() && host.isRunning(wrapper);
+    }
+
     private void onAllocation(Reservation allocation, Tick now) {
         // The job's processes can be seen before Slurm is asked.
         book.open().stream()
@@ -283,6 +352,7 @@ public final class JobRecorder implements AutoCloseable {
             book.create(
                             JobLabels.of(Starter.SLURM, allocation.user(), "", allocation.jobId(), 0),
                             now.time(),
+                            null,
                             null,
                             null,
                             now)
@@ -321,11 +391,12 @@ public final class JobRecorder implements AutoCloseable {
         OpenJob job = known.orElseGet(() -> {
             Instant start = now.at(worker.process().sinceBoot());
             JobCommand command = new JobCommand(
-                    Objects.requireNonNullElse(worker.owner().command(), ""), host.directory(worker.process()));
+                    Objects.requireNonNullElse(worker.owner().command(), ""), host.directory(worker.process()), "");
             OpenJob created = book.create(
                     JobLabels.of(isOfSlurm ? Starter.SLURM : Starter.OTHER, Pods.account(user), program, slurmJob, 0),
                     start,
                     command,
+                    null,
                     null,
                     now);
             created.start(start, worker.gpus());
@@ -384,7 +455,7 @@ public final class JobRecorder implements AutoCloseable {
     }
 
     private void measure(NodeState node, long seconds) {
-        Map<OpenJob, JobRecord> running = book.open().stream()
+        Map<OpenJob, JobRecord> running = book.active().stream()
                 .filter(OpenJob::isRunning)
                 .collect(Collectors.toMap(job -> job, OpenJob::toRecord));
         Map<Integer, Long> jobsOnGpu = running.values().stream()

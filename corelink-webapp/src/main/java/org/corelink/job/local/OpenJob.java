@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -69,6 +70,11 @@ final class OpenJob {
     private @Nullable ProcessContainer container;
     private @Nullable Exit exit;
     private @Nullable Instant killed;
+    private @Nullable RunningProcess wrapper;
+    private @Nullable Integer reported;
+
+    /** Whether its command has left other processes running. */
+    private boolean hasSuccessor;
 
     OpenJob(JobRecord job, Checkpoint checkpoint) {
         number = job.number();
@@ -85,6 +91,12 @@ final class OpenJob {
         container = checkpoint.container();
         exit = checkpoint.exit();
         killed = checkpoint.killed();
+        wrapper = checkpoint.wrapper();
+        reported = checkpoint.reported();
+    }
+
+    long number() {
+        return number;
     }
 
     JobLabels labels() {
@@ -102,7 +114,11 @@ final class OpenJob {
 
     /** The value of {@code CORELINK_RUN} in its processes; empty unless {@code corelink run} started it. */
     String run() {
-        return runProcess == null ? "" : runProcess.pid() + "." + runProcess.start();
+        return runProcess == null ? "" : RunRequest.run(runProcess);
+    }
+
+    Instant submitted() {
+        return submitted;
     }
 
     boolean isQueued() {
@@ -149,6 +165,7 @@ final class OpenJob {
 
     void attach(LocalJob launcher) {
         launchers.add(launcher);
+        hasSuccessor |= !launcher.launcher().process().equals(runProcess);
     }
 
     /** Somebody has set the clock by this much. */
@@ -160,10 +177,37 @@ final class OpenJob {
 
     /** Notes a signal from CoreLink, if the process is one of this job's. */
     boolean onKill(RunningProcess process, Instant time) {
-        boolean isOwn = watches(process)
+        boolean isOwn = process.equals(runProcess)
+                || watches(process)
                 || workers().anyMatch(worker -> worker.process().equals(process));
         killed = isOwn ? time : killed;
         return isOwn;
+    }
+
+    boolean isKilled() {
+        return killed != null;
+    }
+
+    /** The wrapper of a detached job; null once it has reported. */
+    @Nullable
+    RunningProcess wrapper() {
+        return wrapper;
+    }
+
+    /** The wrapper reports the command's exit code. Like any shell, it adds 128 to a signal. */
+    void onReport(int code, Instant time) {
+        wrapper = null;
+        reported = code;
+        lastAlive = time.isAfter(lastAlive) ? time : lastAlive;
+    }
+
+    /** The kernel's status is more exact, so the wrapper's only fills a gap. Its success says nothing about work in the background. */
+    private boolean needsReport() {
+        if (reported == null) {
+            return false;
+        }
+        return exit == null
+                || (exit.state() == JobState.FINISHED && (reported != 0 || (exit.reason() == null && !hasSuccessor)));
     }
 
     private Stream<Worker> workers() {
@@ -279,9 +323,14 @@ final class OpenJob {
     /** The result according to its processes, once all have exited. */
     JobResult localResult(Tick now) {
         Instant end = start != null && lastAlive.isBefore(start) ? start : lastAlive;
-        JobResult result = JobResult.of(exit == null ? Exit.unknown(0) : exit, end, now.time());
         if (start == null) {
-            return result.because(JobResult.Cause.CANCELLED, JobState.STOPPED);
+            JobResult.Source source = killed == null ? JobResult.Source.KERNEL : JobResult.Source.CORELINK;
+            return new JobResult(JobState.STOPPED, JobResult.Cause.CANCELLED, null, source, end, now.time());
+        }
+        JobResult result = JobResult.of(exit == null ? Exit.unknown(0) : exit, end, now.time());
+        if (needsReport()) {
+            Exit code = Exit.of(OptionalInt.of(Objects.requireNonNull(reported) << Byte.SIZE), "", false, 0);
+            result = JobResult.of(code, end, now.time()).because(JobResult.Cause.EXIT, code.state());
         }
         return killed != null && end.isBefore(killed.plus(KILL_TIMEOUT))
                 ? result.because(JobResult.Cause.KILLED, JobState.STOPPED)
@@ -317,6 +366,8 @@ final class OpenJob {
                 launchers.stream().map(LocalJob::launcher).toList(),
                 container,
                 exit,
-                killed);
+                killed,
+                wrapper,
+                reported);
     }
 }

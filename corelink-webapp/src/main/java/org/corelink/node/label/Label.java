@@ -15,6 +15,9 @@ public record Label(String name, String value) {
     /** Name of the label that announces planned work. Its value changes each time. */
     public static final String MAINTENANCE = "maintenance";
 
+    /** Name of the label that says why a node is in maintenance. */
+    public static final String MAINTENANCE_NOTE = "maintenance-note";
+
     /** Name of the label with the price of energy, by which consoles share it. */
     public static final String ENERGY_PRICE = "energy-price";
 
@@ -71,6 +74,11 @@ public record Label(String name, String value) {
             throw new IllegalArgumentException("\"" + text + "\" must be a name and a value, such as rack=r3");
         }
         return new Label(text.substring(0, sign), text.substring(sign + 1));
+    }
+
+    /** Whether a label with this name is about maintenance, and not about the node itself. */
+    public static boolean isOfMaintenance(String name) {
+        return name.equals(MAINTENANCE) || name.equals(MAINTENANCE_NOTE);
     }
 
     /** {@code "rack=r3"}. */

@@ -63,8 +63,8 @@ record LabelFile(List<Label> labels, List<String> problems) {
 
     /** A message about a label that applies, but was probably meant in another way. */
     private static Optional<String> doubt(SettingsEntry entry, Label label) {
-        boolean isMaintenance = !label.name().equals(MaintenanceTime.LABEL)
-                && KnownWords.distance(label.name(), MaintenanceTime.LABEL) <= 2;
+        boolean isMaintenance =
+                !Label.isOfMaintenance(label.name()) && KnownWords.distance(label.name(), MaintenanceTime.LABEL) <= 2;
         return isMaintenance
                 ? Optional.of(entry.fault("\"" + label.name() + "\" doesn't put the node in maintenance. Use "
                                 + MaintenanceTime.LABEL)

@@ -73,7 +73,35 @@ public final class LabelWatch {
      * @throws IOException if the file cannot be read or written
      */
     public synchronized String set(String name, String value) throws IOException {
-        byte[] before = PrivateFile.read(file, MAX_BYTES).orElse(new byte[0]);
+        return name.equals(Label.MAINTENANCE) ? setMaintenance(value, "") : set(content(), name, value);
+    }
+
+    /** The same for maintenance. Without a new reason, only maintenance that goes on keeps its old one. */
+    public synchronized String setMaintenance(String end, String reason) throws IOException {
+        byte[] before = content();
+        if (!reason.isEmpty()) {
+            Label note = new Label(Label.MAINTENANCE_NOTE, reason);
+            before = SettingsEdit.set(before, note.name(), note.name() + "=" + SettingsEdit.quoted(note.value()));
+            if (labels.stream()
+                                    .filter(label -> !Label.isOfMaintenance(label.name()))
+                                    .count()
+                            + 2
+                    > Label.MAX_LABELS) {
+                throw new IllegalArgumentException(
+                        "it has too many labels to add a reason. Remove one, or leave out the reason");
+            }
+        } else if (TypedText.field(end).isEmpty()
+                || Maintenance.of(labels, Instant.now()).isEmpty()) {
+            before = SettingsEdit.remove(before, Label.MAINTENANCE_NOTE);
+        }
+        return set(before, Label.MAINTENANCE, end);
+    }
+
+    private byte[] content() throws IOException {
+        return PrivateFile.read(file, MAX_BYTES).orElse(new byte[0]);
+    }
+
+    private String set(byte[] before, String name, String value) throws IOException {
         boolean isRemoval = TypedText.field(value).isEmpty();
         String published = isRemoval ? "" : typed(name, value).value();
         byte[] after = isRemoval

@@ -101,7 +101,8 @@ class ForgottenServerTest {
                         Duration.ZERO,
                         null))
                 .toList();
-        assertThat(new PersonalMessages(view, List.of(), List.of(), _ -> false).all(alerts, _ -> true))
+        assertThat(new PersonalMessages(view, List.of(), List.of(), List.of(), _ -> false)
+                        .all(alerts, _ -> true, Instant.EPOCH))
                 .extracting(Personal::user, Personal::text)
                 .containsExactly(tuple(
                         "anna",

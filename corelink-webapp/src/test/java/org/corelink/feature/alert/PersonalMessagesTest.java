@@ -66,7 +66,8 @@ class PersonalMessagesTest {
     }
 
     private List<Personal> messages(List<JobStatus> runs, List<JobStatus> ended, Alert... alerts) {
-        return new PersonalMessages(VIEW, runs, ended, users::isSent).all(List.of(alerts), _ -> true);
+        return new PersonalMessages(VIEW, runs, ended, List.of(), users::isSent)
+                .all(List.of(alerts), _ -> true, Instant.EPOCH);
     }
 
     @Test
@@ -80,16 +81,19 @@ class PersonalMessagesTest {
     @Test
     void onlyTheChosenNodesHaveMessages() {
         JobStatus stalled = TestJobs.stalled(RUN, START, 1, 2);
-        PersonalMessages messages = new PersonalMessages(VIEW, List.of(stalled), List.of(ended(7_200)), users::isSent);
-        assertThat(messages.all(List.of(idle()), new NodeId("ws7")::equals)).hasSize(4);
-        assertThat(messages.all(List.of(idle()), new NodeId("ws8")::equals)).isEmpty();
+        PersonalMessages messages =
+                new PersonalMessages(VIEW, List.of(stalled), List.of(ended(7_200)), List.of(), users::isSent);
+        assertThat(messages.all(List.of(idle()), new NodeId("ws7")::equals, Instant.EPOCH))
+                .hasSize(4);
+        assertThat(messages.all(List.of(idle()), new NodeId("ws8")::equals, Instant.EPOCH))
+                .isEmpty();
     }
 
     @Test
     void guessedUserIsToldSoAndGetsNoKillCommand() {
         ClusterView view = Views.view(1, PeopleTest.node("ws7", null, "anna?", "ben"));
-        List<Personal> messages =
-                new PersonalMessages(view, List.of(), List.of(), users::isSent).all(List.of(idle()), _ -> true);
+        List<Personal> messages = new PersonalMessages(view, List.of(), List.of(), List.of(), users::isSent)
+                .all(List.of(idle()), _ -> true, Instant.EPOCH);
         assertThat(messages.getFirst().text()).contains("isn't certain").doesNotContain("kill");
         assertThat(messages.getLast().text()).doesNotContain("certain").endsWith("kill 7");
     }
@@ -98,7 +102,8 @@ class PersonalMessagesTest {
     @Test
     void podsAndContainersGetNoMessage() {
         ClusterView view = Views.view(1, PeopleTest.node("ws7", null, "container:anna", "training/bert-0", "ben"));
-        assertThat(new PersonalMessages(view, List.of(), List.of(), users::isSent).all(List.of(idle()), _ -> true))
+        assertThat(new PersonalMessages(view, List.of(), List.of(), List.of(), users::isSent)
+                        .all(List.of(idle()), _ -> true, Instant.EPOCH))
                 .extracting(Personal::user)
                 .containsExactly("ben");
     }
@@ -127,8 +132,8 @@ class PersonalMessagesTest {
         Reservation own = new Reservation(List.of(2), "ben", START.plusSeconds(600), "thesis", START, false);
         ReservationReading reading = new ReservationReading(List.of(shell, own), null, List.of());
         ClusterView view = Views.view(1, Views.saying(node, node.state().with(reading)));
-        List<Personal> messages =
-                new PersonalMessages(view, List.of(), List.of(), users::isSent).all(List.of(), _ -> true);
+        List<Personal> messages = new PersonalMessages(view, List.of(), List.of(), List.of(), users::isSent)
+                .all(List.of(), _ -> true, Instant.EPOCH);
         assertThat(messages).singleElement().satisfies(message -> {
             assertThat(message.user()).isEqualTo("anna");
             assertThat(message.text()).startsWith("Your shell on ws7 hasn't used GPUs 0, 1 since ");

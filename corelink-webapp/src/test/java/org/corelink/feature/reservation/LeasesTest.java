@@ -26,6 +26,7 @@ import org.corelink.gpu.GpuInventory.MigPartition.Instance;
 import org.corelink.gpu.GpuMetric;
 import org.corelink.gpu.GpuReading;
 import org.corelink.gpu.PcieLink;
+import org.corelink.job.QueueOrder;
 import org.corelink.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.Reservations;
@@ -51,6 +52,7 @@ class LeasesTest {
     Path data;
 
     private final Set<RunningProcess> running = new HashSet<>();
+    private final Set<RunningProcess> suspended = new HashSet<>();
     /** What programs have left running, by their first process. */
     private final Map<RunningProcess, RunningProcess> left = new HashMap<>();
 
@@ -71,8 +73,16 @@ class LeasesTest {
             }
 
             @Override
+            public boolean isSuspended(RunningProcess process) {
+                return suspended.contains(process);
+            }
+
+            @Override
+            public void watch(RunningProcess process) {}
+
+            @Override
             public CompletableFuture<Optional<RunningProcess>> successor(
-                    Lease lease, List<Gpu> gpus, Set<RunningProcess> waiting) {
+                    Lease lease, List<Gpu> gpus, Set<Long> waiting) {
                 return CompletableFuture.completedFuture(Optional.ofNullable(left.remove(lease.process())));
             }
         });
@@ -101,7 +111,7 @@ class LeasesTest {
         RunningProcess process = new RunningProcess(++pid, 1_000, pid);
         running.add(process);
         PeriodEnd end = duration == null ? null : new PeriodEnd.After(duration);
-        return new GpuRequest(process, user, "train.py", count, choice, end, uptime());
+        return new GpuRequest(process, user, "train.py", count, choice, end, uptime(), null);
     }
 
     private void look(Leases leases, Reservations reserved) {
@@ -312,7 +322,8 @@ class LeasesTest {
                         1,
                         until.choice(),
                         new PeriodEnd.At(noon.plus(Duration.ofHours(2))),
-                        uptime()));
+                        uptime(),
+                        null));
         ahead = Duration.ofHours(hours);
         Leases next = open();
         look(next, NONE);
@@ -474,5 +485,95 @@ class LeasesTest {
                             && other.process().pid() < request.process().pid()));
         }
         assertThat(pid).isGreaterThan(500);
+    }
+
+    private List<String> queuedUsers(Leases leases) {
+        return leases.line().stream().map(GpuRequest::user).toList();
+    }
+
+    private void finish(Leases leases, GpuRequest request) {
+        running.remove(request.process());
+        look(leases, NONE);
+    }
+
+    @Test
+    void freeGpuGoesToTheUserWhoHoldsTheFewest() {
+        Leases leases = open();
+        List<GpuRequest> sweep = IntStream.range(0, 7)
+                .mapToObj(_ -> add(leases, request("anna", 1)))
+                .toList();
+        GpuRequest later = add(leases, request("ben", 1));
+        assertThat(queuedUsers(leases)).containsExactly("ben", "anna", "anna", "anna");
+
+        finish(leases, sweep.get(0));
+        finish(leases, sweep.get(1));
+
+        assertThat(gpus(leases, later)).containsExactly(0);
+        assertThat(gpus(leases, sweep.get(4))).containsExactly(1);
+    }
+
+    @Test
+    void fifoStartsTheOldestJob() {
+        Leases leases = open();
+        leases.restore(QueueOrder.FIFO, List.of(), List.of(), moment());
+        IntStream.range(0, 6).forEach(_ -> add(leases, request("anna", 1)));
+        add(leases, request("ben", 1));
+
+        assertThat(queuedUsers(leases)).containsExactly("anna", "anna", "ben");
+    }
+
+    /** Ben has one GPU for good, so Anna holds fewer whenever her last job ends. */
+    @Test
+    void largeJobGetsItsGpusAlthoughAnotherUserComesToHoldFewer() {
+        Leases leases = open();
+        add(leases, request("ben", 1));
+        List<GpuRequest> sweep = IntStream.range(0, 9)
+                .mapToObj(_ -> add(leases, request("anna", 1)))
+                .toList();
+        GpuRequest large = add(leases, request("ben", 3));
+        now = now.plus(Duration.ofMinutes(11));
+
+        sweep.subList(0, 3).forEach(job -> finish(leases, job));
+
+        assertThat(gpus(leases, large)).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void suspendedRequestBlocksNobodyAndKeepsItsPosition() {
+        Leases leases = open();
+        GpuRequest first = add(leases, request("anna", 4));
+        GpuRequest paused = add(leases, request("ben", 4));
+        GpuRequest next = add(leases, request("chen", 1));
+        GpuRequest last = add(leases, request("dana", 4));
+        suspended.add(paused.process());
+        now = now.plus(Duration.ofMinutes(11));
+
+        finish(leases, first);
+        assertThat(gpus(leases, next)).hasSize(1);
+        leases.remove(last.process());
+        GpuRequest later = add(leases, request("ben", 1));
+        assertThat(gpus(leases, later)).hasSize(1);
+
+        assertThat(leases.line()).containsExactly(paused);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"returns", "exits", "is suspended", "hangs"})
+    void storedRequestKeepsItsTurnUnlessItCannotComeBack(String fate) {
+        GpuRequest first = request("anna", 4);
+        GpuRequest second = request("anna", 4);
+        Leases leases = open();
+        leases.restore(QueueOrder.FAIR, List.of(first, second), List.of(), moment());
+        assertThat(gpus(leases, add(leases, second))).isEmpty();
+
+        switch (fate) {
+            case "returns" -> leases.add(first, moment());
+            case "exits" -> running.remove(first.process());
+            case "is suspended" -> suspended.add(first.process());
+            default -> now = now.plus(Duration.ofMinutes(2));
+        }
+        look(leases, NONE);
+
+        assertThat(gpus(leases, fate.equals("returns") ? first : second)).hasSize(4);
     }
 }

@@ -2,6 +2,7 @@ package org.corelink.feature.reservation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -9,6 +10,8 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
 import org.corelink.feature.reservation.NodeBookings.Queued;
 import org.corelink.feature.reservation.QueueReading.Group;
+import org.corelink.job.QueueOrder;
+import org.corelink.linux.RunningProcess;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
 import org.junit.jupiter.api.Test;
@@ -21,7 +24,22 @@ class NodeBookingsTest {
     }
 
     private static List<Queued> queue(List<Group> commands) {
-        return queue(QueueReading.grouped(commands).addTo(HostReading.UNKNOWN), commands.size());
+        return queue(
+                QueueReading.of(
+                                commands.stream()
+                                        .map(each -> new GpuRequest(
+                                                new RunningProcess(1, 1, 1),
+                                                each.user(),
+                                                each.program(),
+                                                each.gpus(),
+                                                _ -> true,
+                                                null,
+                                                Duration.ofSeconds(each.sinceSeconds()),
+                                                null))
+                                        .toList(),
+                                QueueOrder.FAIR)
+                        .addTo(HostReading.UNKNOWN),
+                commands.size());
     }
 
     @Test

@@ -140,7 +140,7 @@ class ReservationBookTest {
         GpuRequest request = requestForOneGpu();
         book.add(request);
         book.add(request);
-        book.remove(request);
+        book.remove(request.process());
         assertThat(book.isOutdated()).as("asked again, so returned").isTrue();
         pass(Duration.ofMillis(500));
         book.onGpus(gpus, Duration.ofMillis(100));
@@ -154,7 +154,7 @@ class ReservationBookTest {
     private static GpuRequest requestForOneGpu() {
         RunningProcess process =
                 RunningProcess.find(ProcessHandle.current().pid()).orElseThrow();
-        return new GpuRequest(process, "anna", "train.py", 1, _ -> true, null, Duration.ZERO);
+        return new GpuRequest(process, "anna", "train.py", 1, _ -> true, null, Duration.ZERO, null);
     }
 
     private static Reservation job(int gpu) {

@@ -100,7 +100,7 @@ class ReservationCommandsTest {
         assertThat(reply.exitCode()).isZero();
         assertThat(reply.output())
                 .containsPattern("^Reserved GPUs 0, 1 on ws7 until \\w+ 18:00 \\(thesis\\)\\.\n")
-                .contains("\n  ssh ws7\n  export CUDA_DEVICE_ORDER=PCI_BUS_ID CUDA_VISIBLE_DEVICES=0,1\n");
+                .contains("\n  corelink run -n 2 --search gpu=0,1\n");
         Instant end = service.reading().reservations().getFirst().end();
         assertThat(LocalTime.ofInstant(end, ZONE)).isBetween(LocalTime.of(18, 0), LocalTime.of(18, 2));
         assertThat(audit).extracting(AuditEvent::user).containsExactly("anna");

@@ -35,7 +35,8 @@ class RunQuestionTest {
                         Duration.ofMillis(999_999_999_990L),
                         Duration.ZERO,
                         "Übung?.py",
-                        ZoneOffset.ofHours(2).getRules()));
+                        ZoneOffset.ofHours(2).getRules(),
+                        RunQuestion.Submission.NONE));
     }
 
     /** It has waited since before an update of this host. */
@@ -54,7 +55,8 @@ class RunQuestionTest {
                         null,
                         Duration.ofMinutes(1),
                         "",
-                        ZoneOffset.of("-0330").getRules()));
+                        ZoneOffset.of("-0330").getRules(),
+                        RunQuestion.Submission.NONE));
         assertThat(question.since(Duration.ofMinutes(10))).isEqualTo(Duration.ofMinutes(9));
     }
 

@@ -40,6 +40,6 @@ class SleepingNodeTest {
                 node("ws3", MemberState.LEFT, false),
                 node("ws4", MemberState.LEFT, true),
                 node("ws5", MemberState.DOWN, true));
-        assertThat(RunService.asleep(view, count, search(search, view))).isEqualTo(expected);
+        assertThat(RunMessages.asleep(view, count, search(search, view))).isEqualTo(expected);
     }
 }

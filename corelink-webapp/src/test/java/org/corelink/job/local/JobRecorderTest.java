@@ -20,6 +20,7 @@ import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobSummary;
+import org.corelink.linux.RunningProcess;
 import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.slurm.SlurmStatus;
@@ -409,5 +410,86 @@ class JobRecorderTest {
         node.startServer();
 
         assertThat(node.records()).hasSize(2).isEqualTo(before);
+    }
+
+    private RunningProcess runDetached() {
+        RunningProcess wrapper = node.process(99);
+        node.wrapper = wrapper;
+        run(100);
+        return wrapper;
+    }
+
+    private static Duration uptime(int second) {
+        return Duration.ofSeconds(TestNode.UPTIME + second);
+    }
+
+    @Test
+    void wrapperGivesTheResultAndEndOfAJobThatExitedWhileTheServerWasDown() {
+        RunningProcess wrapper = runDetached();
+        pass(5);
+        node.stopServer();
+        node.exit(100, ERROR);
+        second += 600;
+        node.startServer();
+        pass(3);
+        assertThat(job().isOver()).isFalse();
+
+        node.recorder.onReport(wrapper, 3, uptime(300));
+        node.startServer();
+        pass(1);
+
+        assertThat(outcome()).isEqualTo("failed: exit code 3");
+        assertThat(result().time()).isEqualTo(START.plusSeconds(300));
+    }
+
+    @Test
+    void kernelsStatusIsMoreExactThanTheWrappers() {
+        RunningProcess wrapper = runDetached();
+        node.exit(100, 11);
+        node.recorder.onReport(wrapper, 139, uptime(0));
+        pass(1);
+
+        assertThat(outcome()).isEqualTo("failed: SIGSEGV");
+    }
+
+    @Test
+    void resultIsUnknownIfTheWrapperIsGoneTooAndOthersCannotReport() {
+        runDetached();
+        node.exit(100, -1);
+        node.recorder.onReport(node.process(98), 0, uptime(0));
+        node.exit(99, -1);
+        pass(1);
+
+        assertThat(result().isKnown()).isFalse();
+    }
+
+    @Test
+    void cancellationIsStoredForACommandThatHasNotReconnected() {
+        RunRequest request = node.queue(100, "train.py");
+        node.recorder.onKill(request.process());
+        node.recorder.store();
+        node.startServer();
+
+        assertThat(node.recorder.isKilled(request.process())).isTrue();
+        assertThat(node.recorder.queued()).isEmpty();
+    }
+
+    @Test
+    void shutdownLosesQueuedJobsButDoesNotRelabelCancelledOnes() {
+        RunRequest lost = node.queue(100, "lost.py");
+        RunRequest cancelled = node.queue(101, "cancelled.py");
+        node.recorder.onKill(cancelled.process());
+        node.recorder.onRefused(cancelled.process());
+        node.recorder.onDisconnected(lost.process());
+        node.exit(100, 15);
+        pass(1);
+        node.isShuttingDown = true;
+        node.stopServer();
+        node.boot(600, PreviousBoot.End.SHUTDOWN);
+
+        assertThat(node.records())
+                .map(job -> job.labels().name() + " "
+                        + Objects.requireNonNull(job.result()).cause())
+                .containsExactlyInAnyOrder("lost.py REBOOT", "cancelled.py CANCELLED");
     }
 }

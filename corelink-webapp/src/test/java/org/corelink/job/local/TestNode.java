@@ -87,6 +87,10 @@ final class TestNode implements JobHost {
     @Nullable
     PreviousBoot previousBoot;
 
+    /** That of the next job, if it is detached. */
+    @Nullable
+    RunningProcess wrapper;
+
     boolean isOnline = true;
     boolean isDriverHung;
     boolean isShuttingDown;
@@ -154,7 +158,8 @@ final class TestNode implements JobHost {
                 job,
                 1,
                 Duration.ofSeconds(uptime()),
-                new JobRecord.JobCommand("python " + job + " --token secret", "/home/anna"));
+                new JobRecord.JobCommand("python " + job + " --token secret", "/home/anna", ""),
+                wrapper);
         recorder.onQueued(request);
         return request;
     }

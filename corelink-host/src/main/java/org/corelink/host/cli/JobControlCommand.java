@@ -1,0 +1,44 @@
+package org.corelink.host.cli;
+
+import java.util.List;
+import org.corelink.feature.job.JobLookup;
+import org.corelink.feature.terminal.JobSyntax;
+import org.corelink.host.machine.Docker.DockerException;
+import org.corelink.local.CommandSyntax;
+import org.corelink.local.LocalReply;
+
+/** {@code corelink logs}, {@code wait} and {@code kill}. {@code lib/local} runs them, and only comes here for help or if the server can't. */
+final class JobControlCommand extends ClusterCommand {
+    private final CommandSyntax syntax;
+
+    JobControlCommand(CommandSyntax syntax) {
+        super(syntax);
+        this.syntax = syntax;
+    }
+
+    @Override
+    ExitCode run(CommandContext context) throws DockerException, InterruptedException {
+        boolean isLogs = syntax.equals(JobSyntax.LOGS);
+        if (isLogs && arguments.words().isEmpty()) {
+            if (arguments.options().keySet().stream().anyMatch(option -> !option.equals(JobSyntax.FOLLOW.name()))) {
+                context.terminal().printError("These options need a job's ID: corelink logs --tail 20 ws2/17");
+                return ExitCode.USAGE;
+            }
+            return new LogsCommand(arguments.has(JobSyntax.FOLLOW)).run(context);
+        }
+        if (isLogs && !JobLookup.areIds(arguments.words())) {
+            context.terminal()
+                    .printError("Name a job by its ID, such as 17 or ws2/17. To list your jobs: corelink jobs mine");
+            return ExitCode.USAGE;
+        }
+        LocalReply probe = new ClusterAccess(context).local(port.number).call(syntax.verb(), List.of());
+        if (!probe.isFromCommand()) {
+            context.terminal().printError(probe.error());
+            return ClusterAccess.exitCode(probe);
+        }
+        context.terminal()
+                .printError(syntax.verb() + " must come first, and takes only its own options: "
+                        + syntax.examples().getFirst());
+        return ExitCode.USAGE;
+    }
+}

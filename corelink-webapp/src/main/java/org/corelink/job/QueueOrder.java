@@ -1,0 +1,86 @@
+package org.corelink.job;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
+import org.corelink.shared.EnumWords;
+
+/** Who gets a node's next free GPU. */
+public enum QueueOrder {
+    /** The waiting user who holds the fewest GPUs. Among equals, it's the one who has gone the longest without a start. */
+    FAIR,
+    /** The oldest job. */
+    FIFO;
+
+    private static final class Turn<T> {
+        final Deque<T> jobs = new ArrayDeque<>();
+        int held;
+        int lastStart;
+    }
+
+    /** Throws an {@link IllegalArgumentException} for any other text. */
+    public static QueueOrder parse(String text) {
+        return Arrays.stream(values())
+                .filter(order -> order.name().equalsIgnoreCase(text))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("'" + text + "' must be fair or fifo"));
+    }
+
+    /**
+     * The order in which the jobs would start if none ended.
+     *
+     * @param jobs oldest first
+     * @param held the number of GPUs that each user has
+     * @param served the users who have had jobs, the one with the latest start last
+     */
+    public <T> List<T> sort(
+            List<T> jobs,
+            Function<T, String> user,
+            ToIntFunction<T> gpus,
+            Map<String, Integer> held,
+            List<String> served) {
+        if (this == FIFO) {
+            return jobs;
+        }
+        Map<String, Turn<T>> turns = new HashMap<>();
+        for (T job : jobs) {
+            String name = user.apply(job);
+            Turn<T> turn = turns.get(name);
+            if (turn == null) {
+                turn = new Turn<>();
+                turn.held = held.getOrDefault(name, 0);
+                turn.lastStart = served.contains(name) ? served.lastIndexOf(name) : turns.size() - jobs.size();
+                turns.put(name, turn);
+            }
+            turn.jobs.add(job);
+        }
+        Queue<Turn<T>> next = new PriorityQueue<>(
+                Comparator.<Turn<T>>comparingInt(turn -> turn.held).thenComparingInt(turn -> turn.lastStart));
+        next.addAll(turns.values());
+        List<T> order = new ArrayList<>();
+        while (!next.isEmpty()) {
+            Turn<T> turn = next.remove();
+            order.add(turn.jobs.remove());
+            turn.held += gpus.applyAsInt(order.getLast());
+            turn.lastStart = served.size() + order.size();
+            if (!turn.jobs.isEmpty()) {
+                next.add(turn);
+            }
+        }
+        return order;
+    }
+
+    @Override
+    public String toString() {
+        return EnumWords.of(this);
+    }
+}
