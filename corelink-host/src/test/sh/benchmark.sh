@@ -15,6 +15,16 @@ console_benchmark() {
         package -DskipTests -Dbenchmark.jvm="$TEST_JVM" -Dbenchmark.class="$1" -Dconsole="${*:2}"
 }
 
+# queue_benchmark [SECONDS]
+queue_benchmark() {
+    local spooler=$ROOT/target/programs/task-spooler
+    build_application
+    "$ROOT/corelink-host/src/test/sh/fetch-programs" "$ROOT/target/programs" task-spooler
+    command -v tsp >/dev/null || dpkg-deb --extract "$spooler"/debian/task-spooler_*.deb "$spooler/files"
+    unshare --net "$ROOT/corelink-host/src/test/sh/benchmark-queue" "$ROOT/corelink-host/target/corelink" \
+        "$(command -v tsp || echo "$spooler/files/usr/bin/tsp")" "$@"
+}
+
 # command_benchmark [NODES [RUNS]]
 command_benchmark() {
     build_application

@@ -16,7 +16,9 @@ final class FeatureUse {
             "nodes manager",
             "people manager",
             "terminal alert",
+            "terminal ending",
             "terminal event",
+            "terminal reservation",
             "terminal job",
             "usage job");
 

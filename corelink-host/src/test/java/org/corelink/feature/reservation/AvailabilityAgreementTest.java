@@ -260,9 +260,11 @@ class AvailabilityAgreementTest {
             RunningProcess process =
                     RunningProcess.find(ProcessHandle.current().pid()).orElseThrow();
             GpuChoice any = new GpuSearch(Query.ALL, "carla", () -> cluster(view));
-            GpuRequest request = new GpuRequest(process, "carla", "train.py", count, any, null, Duration.ofHours(1));
+            GpuRequest request =
+                    new GpuRequest(process, "carla", "train.py", count, any, null, Duration.ofHours(1), null);
             book.add(request);
-            book.remove(request);
+            book.remove(process);
+            book.look();
             return book.lease(request).map(lease -> lease.reservation().gpus()).orElse(List.of());
         }
     }

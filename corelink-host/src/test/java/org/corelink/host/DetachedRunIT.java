@@ -1,0 +1,272 @@
+package org.corelink.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.testing.Eventually.eventually;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import org.corelink.host.release.Shell;
+import org.corelink.linux.RunningProcess;
+import org.corelink.testing.NeedsPrograms;
+import org.corelink.testing.NeedsRoot;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code run -d} and the commands for its jobs, on a node with one stand-in GPU. The accounts have no role. */
+@NeedsRoot
+@NeedsPrograms("gcc")
+class DetachedRunIT {
+    private static final String ANNA = "64101";
+    private static final String BEN = "64102";
+
+    @TempDir
+    private static Path folder;
+
+    private static GpuHost host;
+    private static Path image;
+
+    @BeforeAll
+    static void start() throws Exception {
+        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        image = AssembledImage.copyForEverybody(folder);
+        host = new GpuHost(folder, 1);
+        for (String user : List.of("0", ANNA, BEN)) {
+            Shell.run("install", "-d", "-o", user, folder.resolve(user).toString());
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        host.close();
+    }
+
+    @AfterEach
+    void killAllJobs() throws Exception {
+        as("0", "corelink kill --force --yes running or queued");
+        eventually(() -> assertThat(as("0", "corelink jobs running or queued")).startsWith("No jobs"));
+    }
+
+    /** The output of a script in the user's home directory, and its exit code. */
+    private static String as(String user, String script) throws IOException, InterruptedException {
+        Path home = folder.resolve(user);
+        return Shell.run(host.in(List.of(
+                "setpriv",
+                "--reuid",
+                user,
+                "--regid",
+                user,
+                "--clear-groups",
+                "env",
+                "--default-signal",
+                "-i",
+                "-C",
+                home.toString(),
+                "HOME=" + home,
+                "PATH=" + image + "/bin:/usr/bin:/bin",
+                "bash",
+                "-c",
+                script)));
+    }
+
+    private static String submit(String user, String arguments) throws IOException, InterruptedException {
+        String output = as(user, "corelink run -d " + arguments);
+        assertThat(output).matches("\\S+/[0-9]+\n0");
+        return output.lines().findFirst().orElseThrow();
+    }
+
+    private static String hold(String user) throws IOException, InterruptedException {
+        String id = submit(user, "sleep 1000");
+        eventually(() -> assertThat(as("0", "corelink jobs " + id)).contains("1 running"));
+        return id;
+    }
+
+    private static String field(String id, String name) throws IOException, InterruptedException {
+        return as("0", "corelink jobs --json " + id).replaceFirst("(?s).*\"" + name + "\":\"?([^\",}]*).*", "$1");
+    }
+
+    @Test
+    void jobHasTheUsersEnvironmentAndAPrivateLog() throws Exception {
+        String output = as(ANNA, """
+            export name=mine count=7 node=here; umask 0
+            id=$(corelink run -d --name 'lr 3e-4' -- bash -c 'echo "$name $count $node $CUDA_VISIBLE_DEVICES $(umask) $1"; echo error >&2
+                ls /proc/$$/fd; trap -p INT; exit 3' bash 'a  b' 7>/dev/null)
+            corelink logs -f "$id" 2>/dev/null; corelink logs --tail 1 "$id"; stat -c %a "$(corelink logs --json "$id" | cut -d '"' -f 8)"; corelink wait "$id"
+            """);
+
+        assertThat(output)
+                .startsWith("mine 7 here 0 0000 a  b\nerror\n0\n1\n2\n2\n600\n")
+                .endsWith(" (lr 3e-4) failed: exit code 3\n3");
+    }
+
+    @Test
+    void waitExitsWithTheCodeOfTheFirstJobThatFailed() throws Exception {
+        List<String> ids = List.of(submit(ANNA, "true"), submit(ANNA, "sh -c 'kill -SEGV $$'"), submit(ANNA, "false"));
+
+        assertThat(as(ANNA, "corelink wait " + String.join(" ", ids)))
+                .containsSubsequence("exit code 0", "SIGSEGV", "exit code 1")
+                .endsWith("\n139");
+        assertThat(as(ANNA, "corelink wait --json " + ids.getLast() + "," + ids.get(1))
+                        .lines())
+                .hasSize(3)
+                .last()
+                .isEqualTo("1");
+        assertThat(as(ANNA, "corelink wait " + ids.getFirst())).endsWith("\n0");
+    }
+
+    @Test
+    void manyShortJobsAllGetTheirResults() throws Exception {
+        assertThat(as(
+                        ANNA,
+                        "corelink wait $(for i in {1..60}; do corelink run -d true; done) | grep -c 'finished:"
+                                + " exit code 0'"))
+                .isEqualTo("60\n0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        run -d --output /etc/log touch ran     | 1   | Can't write the log /etc/log: Permission denied
+        run -d --output . touch ran            | 1   | isn't a regular file
+        run -d --output no/such/log touch ran  | 1   | No such file or directory
+        run -d --output $'a\\nb' touch ran     | 2   | printable characters
+        run -d --name $(printf %041d) touch ran| 2   | 1 to 40 printable
+        run -d --name '' touch ran             | 2   | --name needs a value
+        run --output log touch ran             | 2   | need -d
+        run -d                                 | 2   | -d needs a command
+        run -d -n 2 touch ran                  | 6   | has 1 GPU, not 2
+        run -d no-such-command                 | 127 | Command not found
+        kill 99999                             | 2   | has no job 99999
+        wait 99999                             | 2   | has no job 99999
+        logs 99999                             | 2   | has no job 99999
+        kill                                   | 2   | Name the jobs
+        kill ""                                | 2   | Name the jobs
+        kill other/1                           | 1   | Without a CoreLink role
+        """)
+    void refusalHasItsReasonAndStartsNothing(String command, int code, String reason) throws Exception {
+        assertThat(as(BEN, "rm -rf .local; corelink " + command))
+                .contains(reason)
+                .endsWith("\n" + code);
+        assertThat(as(BEN, "find . -name ran -o -name '*.log'")).isEqualTo("\n0");
+    }
+
+    @Test
+    void otherUsersJobsAreRefusedAndAudited() throws Exception {
+        String running = hold(ANNA);
+        String queued = submit(ANNA, "true");
+        String own = submit(BEN, "true");
+
+        assertThat(as(BEN, "corelink kill " + own + " " + running))
+                .contains("It isn't yours")
+                .endsWith("\n1");
+        assertThat(as(BEN, "corelink cancel " + queued))
+                .contains("It isn't yours")
+                .endsWith("\n1");
+        assertThat(as(BEN, "corelink logs " + running))
+                .contains("another user's job")
+                .endsWith("\n1");
+        assertThat(as("0", "corelink jobs")).contains("1 running · 2 queued");
+        assertThat(as(BEN, "corelink kill queued </dev/null"))
+                .contains("1 queued", "Add --yes")
+                .endsWith("\n2");
+        assertThat(as(BEN, "corelink kill --yes queued")).isEqualTo("Cancelled " + own + " (true).\n0");
+        assertThat(as(BEN, "corelink wait " + own)).endsWith("cancelled\n125");
+        assertThat(as("0", "cat " + host.data() + "/data/*/audit.log"))
+                .containsPattern("kill-job .*user=\"" + BEN + "\".*refused: forbidden")
+                .containsPattern("kill-job .*result=\"cancelled\" job=\"" + own);
+    }
+
+    @Test
+    void killStopsWhatTheJobHasLeftInTheBackgroundEvenIfItIsSuspended() throws Exception {
+        String id =
+                submit(ANNA, "bash -c 'trap \"exit 0\" TERM; (setsid sleep 1001 & echo $! >orphan); kill -STOP $$'");
+        eventually(() -> assertThat(as("0", "corelink jobs " + id)).contains("suspended"));
+
+        assertThat(as(ANNA, "corelink kill " + id)).isEqualTo("Killed " + id + " (bash).\n0");
+        assertThat(RunningProcess.find(Long.parseLong(
+                        Files.readString(folder.resolve(ANNA + "/orphan")).strip())))
+                .isEmpty();
+        assertThat(as(ANNA, "corelink wait " + id)).endsWith("stopped: killed through CoreLink\n125");
+    }
+
+    @Test
+    void usersTakeTurnsInTheStoredOrderAndResultsOutlastTheServer() throws Exception {
+        Path order = Files.createFile(folder.resolve("order"));
+        Files.setPosixFilePermissions(order, PosixFilePermissions.fromString("rw-rw-rw-"));
+        String first = submit(ANNA, "sh -c 'until [ -e stop ]; do sleep 0.1; done; exit 9'");
+        eventually(() -> assertThat(field(first, "state")).isEqualTo("running"));
+        List<String> ids = new ArrayList<>();
+        for (String name : List.of("a1", "a2", "a3", "b1", "b2")) {
+            ids.add(submit(name.startsWith("a") ? ANNA : BEN, "sh -c 'echo " + name + " >>" + order + "'"));
+        }
+        assertThat(field(ids.get(3), "queuePosition")).isEqualTo("1");
+
+        host.killConsole();
+        as(ANNA, "touch stop; while pgrep -f '^sh -c until'; do sleep 0.1; done");
+        host.startConsole();
+
+        assertThat(as("0", "corelink wait " + String.join(" ", ids))).endsWith("\n0");
+        assertThat(Files.readAllLines(order)).containsExactly("b1", "a1", "b2", "a2", "a3");
+        assertThat(as(ANNA, "corelink wait " + first)).endsWith("failed: exit code 9\n9");
+    }
+
+    @Test
+    void suspendedCommandBlocksNobodyAndKeepsItsJob() throws Exception {
+        String running = hold(ANNA);
+        String pid = as(BEN, "corelink run --name paused -- touch resumed &>/dev/null & echo $!")
+                .lines()
+                .findFirst()
+                .orElseThrow();
+        eventually(() -> assertThat(as("0", "corelink jobs paused")).contains("queued #1"));
+        as(BEN, "kill -STOP " + pid);
+        String next = submit(BEN, "true");
+
+        assertThat(as("0", "corelink kill " + running + " && corelink wait " + next))
+                .endsWith("\n0");
+        assertThat(as(BEN, "kill -CONT " + pid + "; until [[ -e resumed ]]; do sleep 0.1; done"))
+                .isEqualTo("\n0");
+    }
+
+    @Test
+    void oneUsersSilentConnectionsDelayNobodyElse() throws Exception {
+        Process silent = new ProcessBuilder(host.in(List.of(
+                        "setpriv",
+                        "--reuid",
+                        ANNA,
+                        "--regid",
+                        ANNA,
+                        "--clear-groups",
+                        "bash",
+                        "-c",
+                        "ulimit -n 4000; for i in {1..3000}; do exec {fd}<>/dev/tcp/127.0.0.1/27104;"
+                                + " done; echo connected; exec sleep 100")))
+                .start();
+        try {
+            assertThat(silent.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("connected");
+            assertThat(as(BEN, "corelink wait $(corelink run -d true)")).endsWith("exit code 0\n0");
+        } finally {
+            silent.destroyForcibly().waitFor();
+        }
+        eventually(() -> assertThat(as(ANNA, "corelink kill 99999")).contains("has no job"));
+    }
+
+    @Test
+    void completionOffersOwnJobs() throws Exception {
+        String id = hold("0");
+
+        assertThat(as(
+                                "0",
+                                "source <(corelink completion); COMP_WORDS=(corelink kill ''); COMP_CWORD=2;"
+                                        + " _complete_corelink; echo \"${COMPREPLY[@]}\"")
+                        .split("\\s", -1))
+                .contains(id);
+    }
+}

@@ -1,0 +1,462 @@
+package org.corelink.host.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.real.RealHost.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Three encrypted hosts with sshd and a shared home directory. Nothing resolves their names, as on many LANs. */
+@RealPrograms({"smtp", "shells"})
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class OvernightSweepIT {
+    private static final int JOBS = 60;
+    private static final Set<Integer> IMPORT_ERRORS = Set.of(2, 31);
+    private static final Set<Integer> CRASHES = Set.of(7, 19, 40, 52);
+
+    /** Runs until the file "go" exists. A lock for each GPU shows whether two jobs had it at the same time. */
+    private static final String TRAIN = """
+        import fcntl, os, socket, sys, time
+        name, ending = sys.argv[1:]
+        place = socket.gethostname() + "-" + os.environ["CUDA_VISIBLE_DEVICES"]
+        with open("starts", "a") as starts:
+            starts.write(f"{name} {place}\\n")
+        lock = os.open("lock-" + place, os.O_CREAT, 0o644)
+        fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        if ending == "import":
+            import missing_module
+        while not os.path.exists("go") and not os.path.exists("go-" + name):
+            time.sleep(0.5)
+        time.sleep(1)
+        if ending == "crash":
+            raise RuntimeError("loss is NaN")
+        """;
+
+    private static RealLan lan;
+    private static RealHost ws1;
+    private static RealHost ws2;
+    private static RealHost ws3;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        lan = new RealLan(directory);
+        ws1 = lan.boot("ws1");
+        ws2 = lan.boot("ws2");
+        ws3 = lan.boot("ws3");
+        ws1.run("""
+            chmod 755 /srv/lan-share
+            cp -a /home/. /srv/lan-share
+            for user in anna ben admin; do
+                install -d -o $user -m 700 /srv/lan-share/$user/.ssh
+                echo 'StrictHostKeyChecking accept-new' >/srv/lan-share/$user/.ssh/config
+                install -o $user -m 600 /etc/ssh/test-key /srv/lan-share/$user/.ssh/id_ed25519
+            done
+            """);
+        String key = ws1.run("cat /etc/ssh/test-key.pub");
+        for (RealHost host : List.of(ws1, ws2, ws3)) {
+            host.run("mount --bind /srv/lan-share /home; echo '" + key + "' >>/etc/ssh/test-key.pub");
+            host.startCoreLink();
+        }
+        ws1.run("corelink encrypt --gossip encrypted");
+        for (RealHost host : List.of(ws2, ws3)) {
+            ws1.run("rm -f invitation");
+            ws1.startService("invitation", "sh -c 'corelink invite --json >/root/invitation'");
+            await(() -> assertThat(ws1.run("cat invitation")).contains("join"));
+            host.run(RealHost.JSON
+                    .readTree(ws1.run("head -n 1 invitation"))
+                    .path("command")
+                    .asText());
+            host.run("corelink encrypt --gossip encrypted");
+        }
+        ws1.install("smtp");
+        ws1.startService(
+                "smtp", "sh -c 'exec /usr/bin/python3 -u -m aiosmtpd --nosetuid --listen 127.0.0.1:2525 >/root/mail'");
+        ws1.run("cd /var/lib/corelink/data/ws1; umask 077; echo 'user-mail {user}@lab.example smtp=127.0.0.1:2525'"
+                + " >alerts");
+        for (RealHost host : List.of(ws1, ws2, ws3)) {
+            await(() -> assertThat(host.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
+            await(() -> assertThat(host.api("jobs").path("unlistedNodes")).isEmpty());
+        }
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        lan.close();
+    }
+
+    private static List<JsonNode> jobs(RealHost host, String search) throws IOException {
+        return RealHost.JSON
+                .readTree(host.runAs("anna", "corelink jobs --json " + search))
+                .path("jobs")
+                .valueStream()
+                .toList();
+    }
+
+    private static List<String> field(List<JsonNode> jobs, String name) {
+        return jobs.stream().map(job -> job.path(name).asText()).toList();
+    }
+
+    private static List<String> emails(String user) throws IOException {
+        return Stream.of(ws1.run("cat mail").split("MESSAGE FOLLOWS", -1))
+                .filter(mail -> mail.contains("To: " + user + "@"))
+                .toList();
+    }
+
+    @Test
+    @Order(1)
+    void sixtyJobsRunOnceWhileTheirOwnerIsAway() throws IOException {
+        ws1.runAs("anna", "mkdir -m 777 sweep; chmod 755 .; cd sweep; install -m 666 /dev/null starts");
+        ws1.write("/home/anna/sweep/train.py", TRAIN);
+        ws1.write(
+                "/home/anna/sweep/plan",
+                IntStream.rangeClosed(1, JOBS)
+                        .mapToObj(i -> "job" + i + " "
+                                + (IMPORT_ERRORS.contains(i) ? "import" : CRASHES.contains(i) ? "crash" : "ok") + "\n")
+                        .collect(Collectors.joining()));
+        try (SshSession anna = ws1.sshWithTerminal("anna")) {
+            anna.type("cd sweep; umask 0; while read -r name ending; do corelink run -d --node any --name $name --"
+                    + " python3 train.py $name $ending; done <plan >ids; echo submitted$?");
+            await(Duration.ofMinutes(5), () -> assertThat(anna.output()).contains("submitted0"));
+            assertThat(anna.output()).doesNotContain("corelink: ");
+        }
+        List<String> ids = ws1.run("cat /home/anna/sweep/ids").lines().toList();
+        assertThat(ids).hasSize(JOBS).doesNotHaveDuplicates().allMatch(id -> id.matches("ws[123]/[0-9]+"));
+        assertThat(ids.stream()
+                        .collect(Collectors.groupingBy(id -> id.substring(0, 3), Collectors.counting()))
+                        .values())
+                .hasSize(3)
+                .allMatch(count -> count >= 18);
+        await(() -> assertThat(emails("anna"))
+                .singleElement()
+                .asString()
+                .contains("job2 failed", "corelink logs " + ids.get(1)));
+
+        String bens = ws2.runAs("ben", "cd ~anna/sweep; corelink run -d --name bens -- python3 train.py bens ok");
+        await(() -> assertThat(jobs(ws3, bens))
+                .singleElement()
+                .satisfies(job -> assertThat(job.path("queuePosition").asInt()).isOne()));
+        ws2.restartCoreLink();
+        String cancelled = ids.reversed().stream()
+                .filter(id -> id.startsWith("ws3/"))
+                .findFirst()
+                .orElseThrow();
+        assertThat(ws1.tryAs("ben", "corelink kill " + cancelled))
+                .isEqualTo(new RealHost.Result(
+                        1,
+                        "corelink: Can't kill " + cancelled
+                                + ". It isn't yours. Users can kill their own jobs, and admins those of other"
+                                + " people."));
+        assertThat(ws1.runAs("anna", "corelink kill " + cancelled)).startsWith("Cancelled " + cancelled);
+
+        await(() -> assertThat(jobs(ws2, "running node:ws2")).hasSize(StandInGpus.COUNT));
+        long started = starts().size();
+        ws2.run("touch /home/anna/sweep/go-"
+                + field(jobs(ws2, "running node:ws2"), "name").getFirst());
+        await(() -> assertThat(starts().stream().skip(started))
+                .singleElement()
+                .asString()
+                .startsWith("bens ws2-"));
+
+        ws1.run("touch /home/anna/sweep/go");
+        RealHost.Result waited = ws3.tryAs("anna", "corelink wait $(cat sweep/ids)");
+        assertThat(waited.exitCode()).isOne();
+        assertThat(waited.output().lines().map(line -> line.split(" ", 2)[0])).containsExactlyElementsOf(ids);
+        assertThat(ws1.runAs("ben", "corelink wait " + bens)).isEqualTo(bens + " (bens) finished: exit code 0");
+        assertThat(starts().stream().map(line -> line.split(" ", 2)[0]))
+                .doesNotHaveDuplicates()
+                .hasSize(JOBS)
+                .doesNotContain("job" + (ids.indexOf(cancelled) + 1));
+        assertThat(starts().stream().map(line -> line.split(" ", 2)[1]).distinct())
+                .hasSize(3 * StandInGpus.COUNT);
+
+        List<String> failed = Stream.concat(IMPORT_ERRORS.stream(), CRASHES.stream())
+                .map(i -> ids.get(i - 1))
+                .toList();
+        for (RealHost host : List.of(ws1, ws2, ws3)) {
+            await(() -> assertThat(field(jobs(host, "failed"), "shortId")).containsExactlyInAnyOrderElementsOf(failed));
+            for (String id : failed) {
+                assertThat(host.runAs("anna", "corelink logs " + id))
+                        .startsWith("Traceback")
+                        .endsWith(IMPORT_ERRORS.contains(ids.indexOf(id) + 1) ? "'missing_module'" : "loss is NaN");
+            }
+        }
+        assertThat(jobs(ws1, "user:anna finished -failed -stopped")).hasSize(JOBS - failed.size() - 1);
+    }
+
+    private static List<String> starts() throws IOException {
+        return ws1.run("cat /home/anna/sweep/starts").lines().toList();
+    }
+
+    /** Runs last, because a summary waits two minutes for more jobs. The tests in between use other accounts. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void sweepSendsItsFirstFailureAndOneSummaryForEachNode() throws IOException {
+        long nodes = field(jobs(ws1, "user:anna failed"), "shortId").stream()
+                .map(id -> id.substring(0, 3))
+                .distinct()
+                .count();
+        assertThat(nodes).isPositive();
+        await(
+                Duration.ofMinutes(3),
+                () -> assertThat(emails("anna").stream()
+                                .filter(mail -> mail.contains("have ended:") && mail.contains(" failed")))
+                        .hasSize((int) nodes));
+        for (String node : List.of("ws1", "ws2", "ws3")) {
+            assertThat(emails("anna").stream()
+                            .filter(mail -> mail.contains("jobs on " + node) || mail.contains("ran on " + node)))
+                    .hasSizeLessThanOrEqualTo(2);
+        }
+        assertThat(emails("anna")).hasSizeLessThanOrEqualTo(6);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bash", "dash", "zsh", "tcsh", "fish"})
+    void argumentsArriveUnchangedWithAnyLoginShell(String shell) throws IOException {
+        ws2.install("shells");
+        ws2.run("usermod --shell $(command -v " + shell + ") ben");
+        try {
+            assertThat(ws1.runAs("ben", """
+                for file in .bashrc .zshenv .cshrc; do echo 'echo Welcome' >$file; done
+                mkdir -p "a 'b' !c"; cd "a 'b' !c"
+                words=('' 'a b' "it's" '"' '$HOME' '`id`' '!1' '*' '\\' '\\x41' '%s' ',2c' '&' $'two\\nlines\\n' $'\\xff' 'Grüße' -n --json '~' '{a,b}')
+                export UNSENT=1 VIRTUAL_ENV=$PWD
+                script='printf "%s\\0" "$@" "$PWD" "$PATH" "$VIRTUAL_ENV" "$SENT" "$UNSENT" >"$0"'
+                printf '%s\\0' "${words[@]}" "$PWD" "$PATH" "$PWD" "x 'y'" '' >expected
+                corelink run --node ws2 SENT="x 'y'" -- sh -c "$script" foreground "${words[@]}" >/dev/null 2>&1
+                id=$(corelink run -d --node ws2 SENT="x 'y'" -- sh -c "$script" detached "${words[@]}")
+                corelink wait "$id" >/dev/null
+                cmp expected foreground && cmp expected detached && rm foreground detached && echo "${id%/*}"
+                """)).isEqualTo("ws2");
+        } finally {
+            ws2.run("usermod --shell /bin/bash ben; cd ~ben; rm -f .bashrc .zshenv .cshrc");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " | cat", " >output 2>&1 </dev/null"})
+    void ctrlCStopsAForegroundJobOnTheOtherNode(String redirection) throws IOException {
+        String name = "interrupted" + redirection.length();
+        try (SshSession ben = ws1.sshWithTerminal("ben")) {
+            ben.type("corelink run --node ws3 --name " + name + " -- sleep 1000" + redirection);
+            await(() -> assertThat(field(jobs(ws3, "name:" + name), "state")).containsExactly("running"));
+            ben.type("\003");
+            await(() -> assertThat(field(jobs(ws3, "name:" + name), "state")).containsExactly("stopped"));
+        }
+    }
+
+    @Test
+    void foregroundJobKeepsItsInputOutputsAndExitCode() throws IOException {
+        assertThat(ws1.runAs(
+                        "ben",
+                        "echo input | corelink run --node ws2 -- sh -c 'cat; echo error >&2; exit 42' 2>errors"
+                                + " || echo $?; tail -n 1 errors"))
+                .isEqualTo("input\n42\nerror");
+    }
+
+    @Test
+    void anySkipsNodesThatCannotRunTheJobAndSaysWhy() throws IOException {
+        ws1.write("/usr/local/bin/only-here", "#!/bin/sh\n");
+        ws1.run("chmod 755 /usr/local/bin/only-here");
+        ws1.runAs("ben", "corelink run -d -n 3 --name filler sleep 1000");
+        try {
+            assertThat(ws1.runAs("ben", "cd /tmp; corelink run -d --node any true"))
+                    .contains("Skipping ws2. /tmp isn't shared with ws2", "Skipping ws3.")
+                    .containsPattern("\nws1/[0-9]+$");
+            assertThat(ws1.runAs("ben", "corelink run -d --node any only-here"))
+                    .contains("Skipping ws2. Command not found: 'only-here'")
+                    .containsPattern("\nws1/[0-9]+$");
+            assertThat(ws1.tryAs("ben", "corelink run -d --node any nowhere").exitCode())
+                    .isEqualTo(127);
+            assertThat(ws1.tryAs("ben", "cd $(mktemp -d); corelink run -d --node ws2 true")
+                            .output())
+                    .contains("doesn't exist on ws2");
+            ws2.run("systemctl stop ssh");
+            ws3.run("corelink drain");
+            await(() -> assertThat(ws1.rows("free node:ws3", "gpu")).isEmpty());
+            assertThat(ws1.runAs("ben", "corelink run -d --node any true"))
+                    .contains("Skipping ws2. SSH failed.")
+                    .doesNotContain("ws3")
+                    .containsPattern("\nws1/[0-9]+$");
+            assertThat(ws1.runAs("ben", "ls -A . /tmp")).doesNotContain(".corelink-");
+        } finally {
+            ws2.run("systemctl start ssh");
+            ws3.run("corelink undrain");
+            ws1.runAs("ben", "corelink kill --yes filler");
+        }
+    }
+
+    @Test
+    void burstOfSubmissionsSpreadsOut() throws IOException {
+        await(() -> assertThat(ws1.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
+        String ids =
+                ws1.runAs("ben", "for i in {1..9}; do corelink run -d --node any --name burst sleep 1000 & done; wait");
+        assertThat(ids.lines().collect(Collectors.groupingBy(id -> id.substring(0, 3), Collectors.counting())))
+                .isEqualTo(Map.of("ws1", 3L, "ws2", 3L, "ws3", 3L));
+        await(() -> assertThat(jobs(ws3, "burst running")).hasSize(9));
+        try (SshSession ben = ws3.sshWithTerminal("ben")) {
+            String remote =
+                    ids.lines().filter(id -> id.startsWith("ws2/")).findFirst().orElseThrow();
+            ben.type("corelink jobs " + remote);
+            await(() -> assertThat(ben.output())
+                    .contains("Command    sleep 1000", "Log        /home/ben/.local/state/corelink/"));
+            ben.type("corelink kill mine burst");
+            await(() -> assertThat(ben.output()).contains("Kill these 9 jobs? [y/N]"));
+            ben.type("y");
+            await(() -> assertThat(ben.output().split("Killed ws", -1)).hasSize(10));
+        }
+    }
+
+    /** The SSH server of ws2 dies after the job was handed over, and before its ID is back. */
+    @Test
+    void brokenConnectionIsReportedAndNotRetriedElsewhere() throws IOException {
+        ws1.runAs(
+                "ben",
+                "corelink run -d -n 4 --name filler sleep 1000; corelink run -d --node ws3 -n 4 --name filler sleep"
+                        + " 1000");
+        await(() -> assertThat(ws1.rows("free", "node")).containsOnly("ws2"));
+        ws2.run("systemctl kill --signal STOP corelink");
+        try {
+            ws2.spawn(
+                    "root",
+                    "sh -c 'until pgrep -f [-]-wrapped; do sleep 0.1; done; pkill -KILL -u ben sshd; systemctl kill"
+                            + " --signal CONT corelink'");
+            RealHost.Result result = ws1.tryAs("ben", "corelink run -d --node any --name once true");
+            assertThat(result.exitCode()).isEqualTo(255);
+            assertThat(result.output()).contains("may have been queued there").doesNotContain("Skipping");
+            assertThat(jobs(ws1, "name:once -node:ws2")).isEmpty();
+        } finally {
+            ws2.run("systemctl kill --signal CONT corelink");
+            ws1.runAs("ben", "corelink kill --yes filler");
+        }
+    }
+
+    @Test
+    void drainReachesAnotherNodeWithItsReason() throws IOException {
+        assertThat(ws1.runAs("admin", "corelink drain ws3 --for 2h --reason \"fan's broken; \\$5\""))
+                .contains("ws3 is in maintenance until ", "(fan's broken; $5).", "corelink undrain ws3");
+        try {
+            await(() -> assertThat(ws2.runAs("ben", "corelink status"))
+                    .contains("ws3 is in maintenance", "(fan's broken; $5)"));
+            assertThat(ws2.tryAs("ben", "corelink run -d --node ws3 true")).satisfies(result -> {
+                assertThat(result.exitCode()).isEqualTo(7);
+                assertThat(result.output()).contains("fan's broken");
+            });
+        } finally {
+            assertThat(ws2.runAs("admin", "corelink undrain ws3")).isEqualTo("ws3 is back in service.");
+        }
+        assertThat(ws3.run("cat /var/lib/corelink/data/ws3/labels")).doesNotContain("maintenance");
+    }
+
+    @Test
+    void logindThatKillsAtLogoutIsReportedAndTheAdviceWorks() throws IOException {
+        ws3.write("/etc/systemd/logind.conf.d/kill.conf", "[Login]\nKillUserProcesses=yes\n");
+        ws3.run("systemctl restart systemd-logind");
+        try {
+            try (SshSession ben = ws3.sshWithTerminal("ben")) {
+                ben.type("corelink run -d --name doomed sleep 1000");
+                await(() -> assertThat(ben.output()).contains("logind on ws3 will kill this job"));
+                ben.type("loginctl enable-linger; systemd-run --user --scope corelink run -d --name kept sleep 1000");
+                await(() -> assertThat(field(jobs(ws3, "name:kept"), "state")).containsExactly("running"));
+                assertThat(ben.output().split("Warning", -1)).hasSize(2);
+            }
+            await(() -> assertThat(field(jobs(ws3, "name:doomed"), "state")).containsExactly("stopped"));
+            assertThat(ws3.runAs("ben", "corelink kill --yes name:kept")).endsWith("(kept).");
+        } finally {
+            ws3.run("rm /etc/systemd/logind.conf.d/kill.conf; systemctl restart systemd-logind");
+        }
+    }
+
+    private static String printed(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(text))
+                .group(1);
+    }
+
+    /** As a terminal sends it: one block between the marks of a bracketed paste, and then Enter. */
+    private static void paste(SshSession session, String text) throws IOException {
+        session.type("\033[200~" + text + "\033[201~");
+    }
+
+    @Test
+    void printedCommandsWorkWhenPasted() throws IOException {
+        ws1.run("echo '" + ws2.address() + " ws2' >>/etc/hosts");
+        try (SshSession ben = ws1.sshWithTerminal("ben");
+                SshSession admin = ws1.sshWithTerminal("admin")) {
+            ben.type("export TERM=xterm; bind 'set enable-bracketed-paste on'");
+            await(() -> ws1.runAs("ben", "corelink reserve --node ws2 --gpu 2,3 --for 1h >reserved"));
+            String reserved = ws1.runAs("ben", "cat reserved");
+            paste(ben, printed("(ssh .*)", reserved));
+            await(() -> assertThat(ben.output()).contains("You have GPUs 2, 3 on ws2"));
+            ben.type("echo \"<$HOSTNAME $CUDA_VISIBLE_DEVICES>\"; exit");
+            await(() -> assertThat(ben.output()).contains("<ws2 2,3>", "closed"));
+            paste(ben, printed("To change the end: (.*)TIME", reserved) + "'in 3 hours'");
+            paste(ben, printed("To release early: +(.*)", reserved));
+            await(() -> assertThat(ben.output()).contains("Reserved GPUs 2, 3 on ws2", "Released GPUs 2, 3 on ws2"));
+
+            String stubborn =
+                    ws1.runAs("ben", "corelink run -d --node ws2 sh -c 'trap \"\" TERM; echo ready; sleep 1000'");
+            await(() ->
+                    assertThat(ws1.runAs("ben", "corelink logs " + stubborn)).isEqualTo("ready"));
+            paste(
+                    ben,
+                    printed(
+                            "stop it now: (.*)",
+                            ws1.tryAs("ben", "corelink kill " + stubborn).output()));
+            await(() -> assertThat(ben.output()).contains("Killed " + stubborn));
+
+            String running = ws1.runAs("ben", "corelink run -d -n 4 --node ws2 --name pasted sleep 1000");
+            String queued = ws1.runAs("ben", "corelink run -d --node ws2 --name pasted sleep 1000");
+            await(() -> assertThat(jobs(ws1, "name:pasted")).hasSize(2));
+            try (Browser browser = new Browser()) {
+                browser.signIn(ws1, "ben");
+                for (String id : List.of(queued, running)) {
+                    browser.open(ws1, "/" + field(jobs(ws1, id), "page").getFirst() + "&kill=ask");
+                    browser.screenshot("kill-elsewhere-" + id.equals(queued));
+                    paste(ben, browser.texts("#kill pre").getFirst().strip());
+                    await(() -> assertThat(field(jobs(ws1, id), "state")).containsExactly("stopped"));
+                }
+                ws1.runAs("ben", "for i in 1 2; do corelink run -d -n 4 --name clicked sleep 1000; done");
+                browser.open(ws1, "/jobs?q=clicked");
+                browser.screenshot("cancel");
+                browser.click(".cancel-job");
+                await(() -> assertThat(field(jobs(ws1, "clicked"), "state")).containsExactly("running", "stopped"));
+                ws1.runAs("ben", "corelink kill --yes clicked");
+            }
+
+            paste(
+                    admin,
+                    printed(
+                            "run: (.*)",
+                            ws1.tryAs("ben", "corelink drain ws2 --reason \"it's hot\"")
+                                    .output()));
+            await(() -> assertThat(admin.output()).contains("password for admin"));
+            admin.type(RealHost.PASSWORD);
+            await(() -> assertThat(admin.output()).contains("ws2 is in maintenance (it's hot).", "closed"));
+            paste(admin, printed("To end maintenance: (.*)", ws1.runAs("admin", "corelink drain ws2")));
+            await(() -> assertThat(admin.output()).contains("ws2 is back in service."));
+        } finally {
+            ws2.run("corelink undrain");
+        }
+    }
+}
