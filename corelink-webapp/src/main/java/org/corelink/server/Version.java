@@ -7,7 +7,7 @@ import java.util.Properties;
 
 /** The version of this build. */
 public final class Version {
-    /** For example {@code "0.02.1"}, or {@code "0.02.1+3fa2b1c"} between two releases. */
+    /** For example {@code "0.03.0"}, or {@code "0.03.0+3fa2b1c"} between two releases. */
     public static final String CURRENT = read();
 
     private Version() {}

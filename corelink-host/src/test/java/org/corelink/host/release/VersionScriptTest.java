@@ -32,6 +32,7 @@ class VersionScriptTest {
         Files.copy(Path.of("..", SCRIPT), script);
         Files.copy(Path.of("../.gitattributes"), clone.resolve(".gitattributes"));
         Files.writeString(clone.resolve("pom.xml"), "<revision>1.02.3</revision>\n");
+        Files.writeString(clone.resolve("CHANGELOG.md"), "## [1.02.3] - unreleased\n\n## [1.02.2] - 2026-01-01\n");
         run("git init -q . && git add . && git -c user.name=a -c user.email=a@a.example commit -q -m first");
         commit = run("git rev-parse HEAD").substring(0, 7);
     }
@@ -60,19 +61,25 @@ class VersionScriptTest {
         assertVersion(SCRIPT, "1.02.3+" + commit + ".changed", "1\\.02\\.3~\\d+\\." + commit + "\\.changed");
     }
 
+    private void release(String changelog) throws Exception {
+        Files.writeString(clone.resolve("CHANGELOG.md"), changelog);
+        run("git -c user.name=a -c user.email=a@a.example commit -qam release");
+    }
+
     @Test
-    void releaseHasTheNumberOfItsTag() throws Exception {
-        run("git tag v1.02.2");
-        assertVersion(SCRIPT, "1.02.3+" + commit, "1\\.02\\.3~.*");
-        run("git tag v1.02.3");
+    void plainCloneOfAReleaseHasItsNumberUntilTheNextOneBegins() throws Exception {
+        release("## [1.02.3] - 2026-02-01\n");
         assertVersion(SCRIPT, "1.02.3", "1\\.02\\.3");
+        release("## [1.02.4] - unreleased\n\n## [1.02.3] - 2026-02-01\n");
+        assertThat(run(SCRIPT)).startsWith("version=1.02.3+");
     }
 
     @Test
     void archiveOfTheSourcesKnowsItsCommit() throws Exception {
         run("mkdir ../archive && git archive HEAD | tar -x -C ../archive");
         assertVersion("../archive/" + SCRIPT, "1.02.3+" + commit, "1\\.02\\.3~\\d+\\." + commit);
-        run("git tag v1.02.3 && mkdir ../release && git archive HEAD | tar -x -C ../release");
+        release("## [1.02.3] - 2026-02-01\n");
+        run("mkdir ../release && git archive HEAD | tar -x -C ../release");
         assertVersion("../release/" + SCRIPT, "1.02.3", "1\\.02\\.3");
     }
 
