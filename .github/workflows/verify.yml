@@ -1,0 +1,48 @@
+# ./verify installs what each suite needs. src/site/markdown/testing.md describes the suites.
+name: Verify
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+jobs:
+  quick:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v4
+      - run: ./verify
+
+  suite:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        suite: [core, service, gossip, web, scanners, server, cluster, install, release, hosts, workloads, kernel, rest]
+    # The suites install Debian's packages, and create namespaces, mounts and cgroups.
+    container:
+      image: debian:12
+      options: --privileged --cgroupns=host
+    steps:
+      - run: apt-get update && apt-get install -y git ca-certificates curl bzip2
+      - uses: actions/checkout@v4
+        with:
+          # Some tests build an earlier release.
+          fetch-depth: 0
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: ./verify --suite ${{ matrix.suite }}
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: logs-${{ matrix.suite }}
+          path: |
+            target/logs
+            */target/screenshots
