@@ -75,7 +75,8 @@ function show(answer) {
   const isEmpty = times.length === 0 || (gaps[0]?.[0] === 0 && gaps[0][1] === times.length - 1);
   section.classList.toggle('is-empty', isEmpty);
   if (isEmpty) note.textContent = texts.none;
-  else note.replaceChildren(gaps.some(([first]) => times[first] > Number(texts.start)) ? texts.gaps : '', ...elsewhere());
+  // The first samples come some seconds after the server's first start.
+  else note.replaceChildren(...(gaps.some(([first]) => times[first] > Number(texts.start) + MINUTE_SECONDS) ? [texts.gaps, ...elsewhere()] : []));
   slider.max = Math.max(0, times.length - 1);
   if (!isEmpty) Object.assign(slider.dataset, { from: timeText(times[0]), to: timeText(times.at(-1) + history.stepSeconds) });
   document.dispatchEvent(new CustomEvent('corelink:history', { detail: history }));

@@ -161,8 +161,12 @@ public final class ClusterState implements GossipListener {
     @Override
     public void onChange(MembershipView newest, List<MembershipEvent> events) {
         for (MembershipEvent event : starts.without(events, System.nanoTime())) {
+            // A single workstation is always alone.
+            boolean isExpected = event instanceof MembershipEvent.ConditionMet met
+                    && met.condition() == Condition.ALONE
+                    && view().nodes().size() <= 1;
             LOG.log(
-                    System.Logger.Level.INFO,
+                    isExpected ? System.Logger.Level.DEBUG : System.Logger.Level.INFO,
                     "{0} ({1}) {2}: {3}",
                     event.name(),
                     event.node(),

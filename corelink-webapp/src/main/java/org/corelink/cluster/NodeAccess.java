@@ -31,18 +31,39 @@ public enum NodeAccess {
     }
 
     /**
-     * The node's page on its own web UI; empty if it has none that can be reached.
+     * The node's page on its own web UI; empty if it has none that can be reached. */
+    public static Optional<String> ownPage(NodeView node, Visit visit) {
+        return ownSite(node, visit)
+                .map(site ->
+                        site + "machine.xhtml?id=" + URLEncoder.encode(node.id().value(), StandardCharsets.UTF_8));
+    }
+
+    /**
+     * How the browser has reached this node.
      *
-     * @param ownPort this server's HTTPS port, which is assumed for releases that don't publish theirs
+     * @param port this server's HTTPS port, which is assumed for releases that don't publish theirs
      */
-    public static Optional<String> ownPage(NodeView node, int ownPort) {
+    public record Visit(String host, int port, String nodeName) {
+        /** A browser that knows this node by name also knows the other one, and may be signed in there. */
+        String hostOf(NodeView node) {
+            String[] labels = host.split("\\.", 2);
+            if (labels[0].equalsIgnoreCase(nodeName)
+                    && !node.nameTaken()
+                    && node.name().matches("[A-Za-z][A-Za-z0-9-]{0,62}")
+                    && node.encrypted()) {
+                return node.name() + (labels.length == 1 ? "" : "." + labels[1]);
+            }
+            return node.address().contains(":") ? "[" + node.address() + "]" : node.address();
+        }
+    }
+
+    /** The URL of the node's own web UI, which ends with a slash; empty if it has none that can be reached. */
+    public static Optional<String> ownSite(NodeView node, Visit visit) {
         if (!node.isAlive() || node.state().simulated() || node.address().isEmpty()) {
             return Optional.empty();
         }
         Double published = node.state().value(NodeMetric.HTTPS_PORT);
-        int port = published == null || published < 1 ? ownPort : published.intValue();
-        String host = node.address().contains(":") ? "[" + node.address() + "]" : node.address();
-        return Optional.of("https://" + host + (port == DEFAULT_PORT ? "" : ":" + port) + "/machine.xhtml?id="
-                + URLEncoder.encode(node.id().value(), StandardCharsets.UTF_8));
+        int port = published == null || published < 1 ? visit.port() : published.intValue();
+        return Optional.of("https://" + visit.hostOf(node) + (port == DEFAULT_PORT ? "" : ":" + port) + "/");
     }
 }

@@ -17,7 +17,7 @@ public record NodeEncryption(NodeView node, State state, Optional<String> nextSt
         /** Has cluster keys that this node doesn't have. */
         OTHER_CLUSTER("In another cluster", false),
         /** Uses both formats, and follows the order to turn off unencrypted traffic. */
-        JOINED("Encrypted", true),
+        JOINED("Encrypted (mixed)", true),
         /** Has joined, but its release doesn't know the order. */
         TOO_OLD("Encrypted (older version)", true),
         /** Has joined, but an admin has set it to mixed mode. */

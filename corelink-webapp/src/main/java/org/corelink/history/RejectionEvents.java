@@ -26,14 +26,17 @@ record RejectionEvents(Map<RejectReason, Entry> entries) {
 
     static final RejectionEvents NONE = new RejectionEvents(Map.of());
 
-    /** Normal on a healthy network: duplicates, late datagrams, and new nodes that are being challenged. */
+    /** Normal on a healthy network: duplicates, late datagrams, new nodes that are being challenged, and nodes that
+     * haven't joined yet, which Admin lists.
+     */
     private static final Set<RejectReason> ORDINARY = EnumSet.of(
             RejectReason.NOT_NEWER,
             RejectReason.UNKNOWN_SENDER,
             RejectReason.UNVERIFIED,
             RejectReason.SHADOWED,
             RejectReason.DISPROVED,
-            RejectReason.NOT_FOR_US);
+            RejectReason.NOT_FOR_US,
+            RejectReason.NOT_SPOKEN);
 
     RejectionEvents {
         entries = Map.copyOf(entries);

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuInventory;
 import org.corelink.gpu.host.GpuVendor;
+import org.corelink.node.Detail;
 import org.corelink.node.machine.HostTrait;
 import org.corelink.problem.Condition.Finding;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +104,7 @@ public record ProblemLog(List<Problem> problems, List<Problem> notes, List<PastP
         }
         List<Problem> joined = found.stream()
                 .filter(problem -> !GpuFailures.isPartOfAny(problem, found))
+                .map(problem -> withOutageStep(problem, found))
                 .map(problem -> GpuFailures.withErrors(
                         problem, found, earlier(problem, node).orElse(null)))
                 .toList();
@@ -113,6 +115,18 @@ public record ProblemLog(List<Problem> problems, List<Problem> notes, List<PastP
                 joined.stream().filter(isNote).toList(),
                 gone,
                 next.withoutPartsOf(found));
+    }
+
+    /** If only CoreLink has stopped on an offline node, checking its power and network would be the wrong advice. */
+    private static Problem withOutageStep(Problem problem, List<Problem> found) {
+        return found.stream()
+                .filter(other -> problem.kind() == ProblemKind.DOWN
+                        && other.detail() instanceof Detail.Outage outage
+                        && outage.comeback() == null
+                        && OutageCause.of(outage) == OutageCause.STOPPED)
+                .findFirst()
+                .map(outage -> problem.with(outage.step()))
+                .orElse(problem);
     }
 
     private static Set<HostTrait> traits(Observation node) {

@@ -45,6 +45,15 @@ public final class ServerLog {
         }
     }
 
+    /** A person at a terminal only gets warnings and errors. The web UI and the audit log have the rest. */
+    public static void quietInTerminal() {
+        if (isTerminal() && System.getProperty("java.util.logging.config.file") == null) {
+            for (Handler handler : Logger.getLogger("").getHandlers()) {
+                handler.setLevel(Level.WARNING);
+            }
+        }
+    }
+
     /** Whether a person watches standard error. Files and the journal keep stack traces, for bug reports. */
     private static boolean isTerminal() {
         try {

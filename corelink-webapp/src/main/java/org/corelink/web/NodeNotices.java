@@ -13,6 +13,7 @@ import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.console.Console;
+import org.corelink.console.ConsoleFacts;
 import org.corelink.shared.EnumWords;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 public class NodeNotices {
     private final Map<String, NodeView> nodes;
-    private final int ownPort;
+    private final NodeAccess.Visit visit;
     private final Instant now = Instant.now();
 
     /**
@@ -36,7 +37,14 @@ public class NodeNotices {
     public NodeNotices(Console console, HttpServletRequest request) {
         nodes = console.view().nodes().stream()
                 .collect(Collectors.toMap(node -> node.id().value(), Function.identity()));
-        ownPort = request.getLocalPort();
+        visit = visit(console, request);
+    }
+
+    public static NodeAccess.Visit visit(Console console, HttpServletRequest request) {
+        return new NodeAccess.Visit(
+                request.getServerName(),
+                request.getLocalPort(),
+                console.get(ConsoleFacts.class).node());
     }
 
     /** Null if nothing is unavailable, or the node isn't running. */
@@ -49,7 +57,7 @@ public class NodeNotices {
         return new Notice(
                 node.name(),
                 Labels.text("access." + EnumWords.of(access), node.name()),
-                access.isBetterOnNode() ? NodeAccess.ownPage(node, ownPort).orElse("") : "",
+                access.isBetterOnNode() ? NodeAccess.ownPage(node, visit).orElse("") : "",
                 access.isBetterOnNode());
     }
 

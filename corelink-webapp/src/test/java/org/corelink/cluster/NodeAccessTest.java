@@ -32,11 +32,20 @@ class NodeAccessTest {
     @Test
     void ownPageUsesThePublishedPortOrElseOurs() {
         NodeState published = STATE.with(STATE.host().system().with(Map.of(NodeMetric.HTTPS_PORT, 443.0)));
-        assertThat(NodeAccess.ownPage(node(MemberState.ONLINE, false, published), 8_443))
+        assertThat(NodeAccess.ownPage(
+                        node(MemberState.ONLINE, false, published), new NodeAccess.Visit("localhost", 8_443, "ws1")))
                 .contains("https://10.1.0.2/machine.xhtml?id=00c0ffee");
-        assertThat(NodeAccess.ownPage(node(MemberState.ONLINE, false, STATE), 8_443))
+        assertThat(NodeAccess.ownPage(
+                        node(MemberState.ONLINE, false, STATE), new NodeAccess.Visit("localhost", 8_443, "ws1")))
                 .contains("https://10.1.0.2:8443/machine.xhtml?id=00c0ffee");
-        assertThat(NodeAccess.ownPage(node(MemberState.LEFT, false, published), 8_443))
+        assertThat(NodeAccess.ownPage(
+                        node(MemberState.LEFT, false, published), new NodeAccess.Visit("localhost", 8_443, "ws1")))
                 .isEmpty();
+    }
+
+    @Test
+    void nameOfAnUnverifiedNodeIsNeverLinked() {
+        assertThat(NodeAccess.ownSite(node(MemberState.ONLINE, true, STATE), new NodeAccess.Visit("ws1", 443, "ws1")))
+                .contains("https://10.1.0.2/");
     }
 }

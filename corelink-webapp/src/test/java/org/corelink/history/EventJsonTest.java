@@ -80,7 +80,7 @@ class EventJsonTest {
         problem | memory | 1 | GPU 1 has 1 more uncorrected memory error | MEMORY_ERROR | GPU 1 reported 1 uncorrectable ECC error
         problem | driver-replaced | 0 | GPU driver replaced, restart due | DRIVER_REPLACED | GPU driver updated, reboot required
         gpu-error | xid | 0 2 | GPUs 0, 2 reports XID 31: GPU memory page fault | PROGRAM_ERROR | GPUs 0, 2 reported XID 31 (GPU memory page fault)
-        gpu-hot | heat | 0 | GPU 0 at 93 °C, throttled | HEAT | GPU 0 throttled at 93 °C
+        gpu-hot | heat | 0 | GPU 0 at 93 °C, throttled | HEAT | GPU 0 overheating, throttled at 93 °C
         gpu-cool | heat | 0 | over: GPU 0 at 88 °C | HOT | GPU 0 was hot at 88 °C
         gpu-hot | throttled | 0 | GPU 0 throttled: hardware slow-down, power supply | THROTTLED | GPU 0 throttled (hardware slowdown, power brake)
         problem | unlisted | 0 | GPU 0 is used by 2 processes that the driver does not list | HIDDEN_PROGRAMS | GPU 0 held by 2 unlisted processes

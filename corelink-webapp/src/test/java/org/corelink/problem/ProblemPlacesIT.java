@@ -48,7 +48,7 @@ class ProblemPlacesIT {
             entry(ProblemKind.GPU_FAILS, "GPU 5 failed"),
             entry(ProblemKind.RESTART_ADVISED, "GPU 6 needs a node reboot"),
             entry(ProblemKind.PEERS_ADVISED, "GPU 7 needs multi-GPU jobs stopped"),
-            entry(ProblemKind.HEAT, "GPU 8 throttled at 58 °C"),
+            entry(ProblemKind.HEAT, "GPU 8 overheating, throttled at 58 °C"),
             entry(ProblemKind.HOT, "GPU 9 hot at 91 °C"),
             entry(ProblemKind.THROTTLED, "GPU 10 throttled (power brake)"),
             entry(ProblemKind.MEMORY_ERROR, "GPU 11 reported 2 uncorrectable ECC errors"),

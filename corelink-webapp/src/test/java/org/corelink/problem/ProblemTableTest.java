@@ -110,7 +110,7 @@ class ProblemTableTest {
         Gpu lost = new Gpu(well.inventory().withIndex(3), GpuReading.UNKNOWN, GpuCondition.ofFault("GPU is lost"));
         Gpu hot = row(91, null, Set.of(ThrottleReason.HARDWARE_THERMAL)).gpu();
         assertThat(texts(Views.with(Views.node("x"), List.of(hot, lost), "GPU 3: GPU is lost")))
-                .containsExactly("GPU 3 lost", "GPU 0 throttled at 91 °C");
+                .containsExactly("GPU 3 lost", "GPU 0 overheating, throttled at 91 °C");
         assertThat(Views.with(Views.node("x"), List.of(hot, lost), "GPU 3: GPU is lost").problems().stream()
                         .map(Problem::level))
                 .containsExactly(Level.BAD, Level.WARN);

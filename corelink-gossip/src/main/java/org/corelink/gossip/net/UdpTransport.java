@@ -77,6 +77,7 @@ public final class UdpTransport implements Transport {
     private boolean heard;
     private long nextCableNanos;
     private long nextCountNanos;
+    private boolean hasWarnedOfBuffer;
 
     private UdpTransport(GossipConfig config, Selector selector) {
         this.config = config;
@@ -119,9 +120,7 @@ public final class UdpTransport implements Transport {
         use(found);
         planScan(nowNanos);
         nextCountNanos = nowNanos + RECOUNT.toNanos();
-        // Hundreds of announcers in one process are not worth a line each.
-        LOG.log(config.listening() ? INFO : DEBUG, "Cluster traffic on {0} uses {1}", config.name(), found);
-        warnOfSmallBuffer();
+        LOG.log(DEBUG, "Cluster traffic on {0} uses {1}", config.name(), found);
     }
 
     private List<Link> chooseLinks() throws SocketException {
@@ -130,15 +129,17 @@ public final class UdpTransport implements Transport {
         return NetworkInterfaces.choose(nics, config);
     }
 
+    /** A stock kernel's limit is enough for a small cluster, so this waits for the first dropped packet. */
     private void warnOfSmallBuffer() {
         int bytes = status.receiveBufferBytes();
-        if (config.listening() && bytes > 0 && bytes < Binding.ENOUGH_BUFFER_BYTES) {
+        if (!hasWarnedOfBuffer && status.kernelDrops() > 0 && bytes > 0 && bytes < Binding.ENOUGH_BUFFER_BYTES) {
+            hasWarnedOfBuffer = true;
             LOG.log(
                     WARNING,
-                    "The kernel limits receive buffers to {0} KiB. A large cluster needs {1} KiB, or packets may be"
-                            + " dropped. Run this and restart: sysctl -w net.core.rmem_max={2,number,#}",
+                    "The kernel has dropped cluster traffic, because it limits receive buffers to {0} KiB. Run this,"
+                            + " and restart CoreLink: echo net.core.rmem_max={1,number,#} | sudo tee"
+                            + " /etc/sysctl.d/60-corelink.conf && sudo sysctl --system",
                     bytes / 1024,
-                    Binding.ENOUGH_BUFFER_BYTES / 1024,
                     Binding.WANTED_BUFFER_BYTES);
         }
     }
@@ -190,6 +191,7 @@ public final class UdpTransport implements Transport {
         if (config.listening() && nowNanos - nextCountNanos >= 0) {
             nextCountNanos = nowNanos + RECOUNT.toNanos();
             observe();
+            warnOfSmallBuffer();
         }
     }
 

@@ -85,11 +85,11 @@ final class JoinCommand extends HostCommand {
                     received.saveCertificates(enrolment);
                 });
         terminal.print("Joined " + joined.inviter() + "'s cluster as " + names.name() + ".");
-        SealCommand.print(keys.require(), context);
+        SealCommand.printMode(keys.require(), context, terminal::print);
         terminal.print("This node's certificate is now signed by " + joined.inviter()
                 + "'s CA. Browsers that already trust that CA can open this node by its IP address. For other"
                 + " browsers, or to use the node's short name, install the current CA certificate: corelink get-ca");
-        terminal.print("Keys and certificates renew automatically from " + ca
+        terminal.print("Keys and certificates renew automatically from " + ca.host()
                 + (context.ownContainer().isPresent()
                         ? " while CoreLink is running on both nodes."
                         : " while 'corelink serve' or 'corelink agent' is running on both nodes."));

@@ -113,11 +113,15 @@ final class SealCommand extends HostCommand {
     }
 
     static void print(Sealing sealing, CommandContext context, Consumer<String> output) {
-        Terminal terminal = context.terminal();
         output.accept((sealing.isNew() ? "New keys   " : "Keys       ") + sealing.file() + ", epoch "
                 + sealing.keyring().current().epoch());
         output.accept(
                 "Cluster    " + HexFormat.of().toHexDigits(sealing.keyring().cluster()));
+        printMode(sealing, context, output);
+    }
+
+    static void printMode(Sealing sealing, CommandContext context, Consumer<String> output) {
+        Terminal terminal = context.terminal();
         output.accept("Traffic    " + GossipModes.label(sealing.mode()) + ": "
                 + switch (sealing.mode()) {
                     case OPEN -> "anyone on the network can read it or impersonate a node";

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import org.corelink.auth.LoginLinkMode;
 import org.corelink.feature.nodes.ClusterCa;
 import org.corelink.feature.nodes.Installation;
+import org.corelink.feature.terminal.ServerFacts;
 import org.corelink.feature.terminal.ServerFacts.Launch;
 import org.corelink.files.ShellWord;
 import org.corelink.gossip.Mode;
@@ -102,6 +103,9 @@ final class ServeCommand extends HostCommand {
             return ExitCode.FAILED;
         }
         ServerLog.configure(verbose);
+        if (!verbose && context.ownContainer().isEmpty()) {
+            ServerLog.quietInTerminal();
+        }
         ProcessFacts facts = host.process();
         List<Finding> findings = Prerequisites.forServe(facts, port);
         findings.forEach(finding -> terminal.printError(finding.text() + " " + finding.advice()));
@@ -149,9 +153,11 @@ final class ServeCommand extends HostCommand {
                 container.get().announce(new ImageServer(server.port(), path, config.data(), ca));
             }
             printSignIn(context, server.port());
-            terminal.print(container
+            container
                     .map(own -> "To stop CoreLink: " + own.command("stop"))
-                    .orElse("Press Ctrl-C to stop CoreLink."));
+                    .or(() -> Optional.of("Press Ctrl-C to stop CoreLink.")
+                            .filter(_ -> ServerFacts.Launch.detect(application.get()) != ServerFacts.Launch.SERVICE))
+                    .ifPresent(terminal::print);
             caPort.store(config.data(), terminal);
             try (RenewalAgent agent = new RenewalAgent(store, names, host::attachments, host.clock(), caPort.number)) {
                 agent.start();

@@ -160,7 +160,14 @@ final class StatusCommand extends HostCommand {
                     sentence(state.get()) + " To see why: " + context.host().command() + " logs");
         } else {
             terminal.print(absence(context, reply));
-            if (dockerError.isPresent() && isDockerInstalled(context)) {
+            // Without a daemon, there is no container to miss.
+            if (dockerError
+                            .filter(error -> isFlagForm
+                                    || !String.valueOf(error.getMessage())
+                                            .matches("(?is).*connect to the docker (?:daemon at|API"
+                                                    + " at).*(?:running|no such file).*"))
+                            .isPresent()
+                    && isDockerInstalled(context)) {
                 terminal.printError("Can't check for a CoreLink container. "
                         + dockerError.get().getMessage());
             }

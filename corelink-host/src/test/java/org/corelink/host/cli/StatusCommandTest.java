@@ -90,4 +90,13 @@ class StatusCommandTest {
         run("status");
         assertThat(terminal.results.getLast()).contains("has failed", "journalctl");
     }
+
+    @Test
+    void dockerDaemonThatIsNotRunningIsNotMentioned() {
+        runner.fail(
+                "docker",
+                "Cannot connect to the Docker daemon at unix:///var/run/docker.sock. Is the docker daemon running?");
+        assertThat(run("status")).isEqualTo(ExitCode.NOT_RUNNING);
+        assertThat(terminal.allProblems()).doesNotContain("Docker");
+    }
 }

@@ -436,8 +436,16 @@ class OvernightSweepIT {
                     paste(ben, browser.texts("#kill pre").getFirst().strip());
                     await(() -> assertThat(field(jobs(ws1, id), "state")).containsExactly("stopped"));
                 }
+                String elsewhere = ws1.runAs("ben", "corelink run -d --node ws2 --name linked sleep 1000");
+                await(() -> assertThat(field(jobs(ws1, elsewhere), "state")).containsExactly("running"));
+                browser.open(ws1, "/jobs?q=linked");
+                browser.awaitText(".kill", "Kill on ws2");
+                browser.screenshot("kill-link");
+
+                ws1.runAs("ben", "corelink kill " + elsewhere);
                 ws1.runAs("ben", "for i in 1 2; do corelink run -d -n 4 --name clicked sleep 1000; done");
                 browser.open(ws1, "/jobs?q=clicked");
+                browser.awaitText(".cancel-job", "Cancel");
                 browser.screenshot("cancel");
                 browser.click(".cancel-job");
                 await(() -> assertThat(field(jobs(ws1, "clicked"), "state")).containsExactly("running", "stopped"));

@@ -193,6 +193,15 @@ public record AlertRow(List<Item> items, AlertSettings settings, ZoneId zone, In
         return problem != null && problem.isPast();
     }
 
+    /** Whether it needs attention, but no rule sends a notification about it. */
+    public boolean isUnsent() {
+        Problem problem = problem();
+        return problem != null
+                && level() != Level.NOTE
+                && items.stream().allMatch(item -> item.alerts().isEmpty())
+                && (settings.rule(problem.key()).isEmpty() || !settings.isSent(problem.key()));
+    }
+
     /** The time until a notification is sent; empty if none is pending. */
     public String pending() {
         return items.stream()

@@ -12,6 +12,7 @@ import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.PersonRequest;
 import org.corelink.auth.Role;
 import org.corelink.auth.pam.LoginDefinitions;
+import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
 import org.corelink.console.Console;
 import org.corelink.feature.ending.KillPlan.Obstacle;
@@ -22,6 +23,7 @@ import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.KillCommands;
 import org.corelink.shared.Impure;
+import org.corelink.web.NodeNotices;
 import org.jspecify.annotations.Nullable;
 
 /** The Kill button of a job, its confirmation on the job's page, and the result. */
@@ -61,6 +63,24 @@ public class KillJobForm {
                 && status.job().gpus().stream()
                         .noneMatch(gpu -> simulated.contains(gpu.key().node()));
     }
+
+    /** Where the button leads. Only a job's own node can kill it, so that may be the job's page there. */
+    public Target target(JobStatus status) {
+        Job job = status.job();
+        Target here = new Target(job.address() + "&kill=ask", "");
+        if (!job.jobId().isEmpty() || job.hosts().size() > 1) {
+            return here;
+        }
+        return console.view()
+                .node(job.parts().getFirst().node())
+                .filter(node -> !node.self())
+                .flatMap(node -> NodeAccess.ownSite(node, NodeNotices.visit(console, request))
+                        .map(site -> new Target(site + here.link, node.name())))
+                .orElse(here);
+    }
+
+    /** {@code host} is empty for this node. */
+    public record Target(String link, String host) {}
 
     /** Whether the job is queued on this node, where one click cancels it. */
     public boolean canCancel(@Nullable JobStatus status) {

@@ -102,6 +102,9 @@ record JobDiagnosis(Job job, NodeId node, GpuWait facts) {
         if (count == null) {
             return Cell.UNKNOWN.text();
         }
+        if (count > 0 && count < 0.05) {
+            return "under 0.1";
+        }
         return count >= 10 || Math.round(count * 10) % 10 == 0
                 ? Long.toString(Math.round(count))
                 : Quantity.tenths(count);

@@ -28,6 +28,7 @@ import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.job.UnlistedNode.Reason;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.shared.Impure;
+import org.corelink.web.NodeNotices;
 import org.corelink.web.NodePage;
 import org.corelink.web.ReaderZone;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ public class JobsPage {
     private static final List<State> TABS =
             List.of(State.RUNNING, State.STALLED, State.QUEUED, State.RESERVED, State.FINISHED, State.FAILED);
 
+    private final Console console;
     private final HttpServletRequest request;
     private final String boot;
     private final ClusterView view;
@@ -58,6 +60,7 @@ public class JobsPage {
 
     @Inject
     public JobsPage(Console console, HttpServletRequest request) {
+        this.console = console;
         this.request = request;
         boot = console.get(ConsoleFacts.class).boot();
         view = console.view();
@@ -246,7 +249,7 @@ public class JobsPage {
     private Link ownPage(UnlistedNode node) {
         String href = view.node(node.node())
                 .filter(known -> !known.self())
-                .flatMap(known -> NodeAccess.ownPage(known, request.getLocalPort()))
+                .flatMap(known -> NodeAccess.ownPage(known, NodeNotices.visit(console, request)))
                 .orElse(NodePage.address(node.node()));
         return new Link("", node.host(), href, false);
     }

@@ -19,6 +19,7 @@ import org.corelink.console.NodeEncryption;
 import org.corelink.feature.nodes.Invitations.Issued;
 import org.corelink.gossip.Mode;
 import org.corelink.shared.Impure;
+import org.corelink.web.NodeNotices;
 import org.jspecify.annotations.Nullable;
 
 /** Admin &rsaquo; Nodes, and the banner that leads there. */
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Impure
 public class AdminNodesPage {
+    private final Console console;
     private final HttpServletRequest request;
     private final Permission permission;
     private final Invitations invitations;
@@ -36,6 +38,7 @@ public class AdminNodesPage {
 
     @Inject
     public AdminNodesPage(Console console, HttpServletRequest request) {
+        this.console = console;
         this.request = request;
         permission = console.get(Permission.class);
         invitations = console.get(Invitations.class);
@@ -112,7 +115,10 @@ public class AdminNodesPage {
     }
 
     public List<String> getFailures() {
-        return invitations.failures();
+        return invitations.failures(console.view().nodes().stream()
+                .filter(node -> node.isAlive() && node.encrypted())
+                .map(NodeView::address)
+                .toList());
     }
 
     public boolean isFinishOffered() {
@@ -142,7 +148,7 @@ public class AdminNodesPage {
             boolean hasCa = getObstacle().isEmpty();
             Instant now = Instant.now();
             rows = status.nodes().stream()
-                    .map(node -> NodeRow.of(node, all, request.getLocalPort(), hasCa, now))
+                    .map(node -> NodeRow.of(node, all, NodeNotices.visit(console, request), hasCa, now))
                     .toList();
         }
         return rows;

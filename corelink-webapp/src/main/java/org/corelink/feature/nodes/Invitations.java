@@ -1,6 +1,7 @@
 package org.corelink.feature.nodes;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,7 +48,8 @@ final class Invitations {
     }
 
     /** What went wrong with the current invitation. */
-    List<String> failures() {
+    List<String> failures(Collection<String> joinedAddresses) {
+        current().ifPresent(found -> found.log().forgetInterrupted(joinedAddresses));
         return current().map(found -> found.log().failures()).orElse(List.of());
     }
 

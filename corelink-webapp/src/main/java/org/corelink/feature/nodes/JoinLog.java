@@ -1,8 +1,11 @@
 package org.corelink.feature.nodes;
 
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.corelink.auth.AuditLog;
 import org.corelink.auth.AuditLog.AuditEvent;
 
@@ -18,6 +21,7 @@ final class JoinLog implements ClusterCa.JoinListener {
     private final AuditLog audit;
     private final String inviter;
     private final SequencedMap<String, String> failuresByAddress = new LinkedHashMap<>();
+    private final Set<String> interrupted = new HashSet<>();
     private int rejections;
 
     /** {@code inviter} is the admin who created the invitation. */
@@ -35,6 +39,7 @@ final class JoinLog implements ClusterCa.JoinListener {
 
     @Override
     public synchronized void onInterrupted(String node, String address) {
+        interrupted.add(address);
         audit.record(AuditEvent.of("node-join-interrupted", address, inviter).with("node", node));
         show(
                 address,
@@ -62,6 +67,11 @@ final class JoinLog implements ClusterCa.JoinListener {
         if (failuresByAddress.size() > MAX_SHOWN) {
             failuresByAddress.pollFirstEntry();
         }
+    }
+
+    /** A node can have joined although its confirmation got lost. */
+    synchronized void forgetInterrupted(Collection<String> joinedAddresses) {
+        joinedAddresses.stream().filter(interrupted::remove).forEach(failuresByAddress::remove);
     }
 
     /** The last failure of each address that hasn't joined since, oldest first. */

@@ -19,12 +19,13 @@ import org.corelink.web.NodeAddress;
  * @param isEvictable whether this server can evict it
  */
 public record NodeRow(NodeEncryption encryption, String page, String ownPage, String maintenance, boolean isEvictable) {
-    static NodeRow of(NodeEncryption encryption, List<NodeView> all, int httpsPort, boolean hasCa, Instant now) {
+    static NodeRow of(
+            NodeEncryption encryption, List<NodeView> all, NodeAccess.Visit visit, boolean hasCa, Instant now) {
         NodeView node = encryption.node();
         return new NodeRow(
                 encryption,
                 NodeAddress.of(node, all),
-                node.self() ? "" : NodeAccess.ownPage(node, httpsPort).orElse(""),
+                node.self() ? "" : NodeAccess.ownPage(node, visit).orElse(""),
                 node.maintenance(now)
                         .map(found -> found.plannedEnd().map(Quantity::time).orElse("on"))
                         .orElse(""),

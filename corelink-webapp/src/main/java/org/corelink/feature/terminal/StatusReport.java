@@ -16,7 +16,7 @@ import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
 
 /** The output of {@code corelink status} for a running server. */
-record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster) {
+record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster, long silencedAlerts) {
     private static final int MAX_ALERTS = 5;
     private static final int LABEL_WIDTH = 12;
 
@@ -42,7 +42,11 @@ record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster) {
                 .forEach(text -> lines.add(field("", text, Style.PLAIN, color)));
         lines.add(field("GPUs", gpus(totals), Style.PLAIN, color));
         List<NodeAlert> alerts = cluster.alerts();
-        lines.add(field("Alerts", alertCount(totals), alerts.isEmpty() ? Style.PLAIN : Style.WARNING, color));
+        lines.add(field(
+                "Alerts",
+                alertCount(totals) + (silencedAlerts == 0 ? "" : " (" + silencedAlerts + " silenced)"),
+                alerts.isEmpty() ? Style.PLAIN : Style.WARNING,
+                color));
         alerts.stream()
                 .sorted(Comparator.comparing(alert -> !alert.isCritical()))
                 .limit(MAX_ALERTS)
@@ -77,7 +81,7 @@ record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster) {
     private static String describe(EncryptionStatus encryption) {
         return switch (encryption.mode()) {
             case OPEN -> "off. To encrypt cluster traffic: corelink encrypt";
-            case MIXED -> "partial. Unencrypted nodes are still accepted";
+            case MIXED -> "mixed. Unencrypted nodes are still accepted";
             case SEALED -> "on";
         };
     }

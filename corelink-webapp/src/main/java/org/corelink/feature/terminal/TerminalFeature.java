@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.corelink.api.ApiRequest;
 import org.corelink.api.ApiResponse;
 import org.corelink.api.Snapshot;
+import org.corelink.cluster.NodeAccess;
 import org.corelink.feature.Feature;
 import org.corelink.feature.alert.AlertList;
 import org.corelink.feature.ending.JobKiller;
@@ -116,12 +117,28 @@ public final class TerminalFeature implements Feature {
                 .ifPresent(width -> builder.maintenance().stream()
                         .limit(MAX_MAINTENANCE_NOTES)
                         .forEach(text -> lines.addAll(TextTable.wrap(text, width))));
+        if (builder.view().nodes().stream()
+                .anyMatch(node -> node.isAlive()
+                        && NodeAccess.of(node).isBetterOnNode()
+                        && node.state().gpus().stream().anyMatch(gpu -> !node.isFree(gpu)))) {
+            terminal.columns()
+                    .ifPresent(width -> lines.addAll(TextTable.wrap(
+                            "Users on other nodes are n/a because cluster traffic is unencrypted. To change that:"
+                                    + " corelink invite",
+                            width)));
+        }
         return reply(lines);
     }
 
     /** For a container, {@code --json} also has fields that only Docker knows. The full command line adds them to {@code --server-json}. */
     private LocalReply status(LocalRequest request) {
-        StatusReport report = new StatusReport(server, request.httpsPort(), builder(request));
+        StatusReport report = new StatusReport(
+                server,
+                request.httpsPort(),
+                builder(request),
+                sources.alerts().get().items().stream()
+                        .filter(item -> item.section() == AlertList.Section.SILENCED)
+                        .count());
         List<String> arguments = request.arguments();
         if (arguments.isEmpty()) {
             return reply(report.lines(

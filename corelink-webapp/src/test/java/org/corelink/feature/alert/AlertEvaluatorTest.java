@@ -194,7 +194,8 @@ class AlertEvaluatorTest {
         after(Duration.ofMinutes(4), node, other);
         after(Duration.ofSeconds(8), Views.with(Views.heardAt(node, time.toNanos()), MemberState.DOWN, ""), other);
         assertThat(after(Duration.ofMinutes(4), node, other)).isEmpty();
-        assertThat(after(Duration.ofMinutes(2), node, other)).containsExactly("ws7: GPU 0 throttled at 71 °C");
+        assertThat(after(Duration.ofMinutes(2), node, other))
+                .containsExactly("ws7: GPU 0 overheating, throttled at 71 °C");
     }
 
     @Test
@@ -276,12 +277,13 @@ class AlertEvaluatorTest {
 
     @Test
     void aSecondHotGpuIsAnAlertOfItsOwn() {
-        assertThat(after(Duration.ofMinutes(6), withHotGpus(0))).containsExactly("ws7: GPU 0 throttled at 71 °C");
+        assertThat(after(Duration.ofMinutes(6), withHotGpus(0)))
+                .containsExactly("ws7: GPU 0 overheating, throttled at 71 °C");
         assertThat(after(Duration.ofMinutes(6), withHotGpus(0, 1))).hasSize(2);
         report("heat", 0);
         report("heat", 1);
         after(Duration.ofMinutes(2), withHotGpus(1));
-        assertThat(over(withHotGpus(1))).containsExactly("ws7: GPU 0 was throttled at 71 °C");
+        assertThat(over(withHotGpus(1))).containsExactly("ws7: GPU 0 was overheating, throttled at 71 °C");
     }
 
     /** A release that reported all GPUs of a node together has sent a message about the node. */

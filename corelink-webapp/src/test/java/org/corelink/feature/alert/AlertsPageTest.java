@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.corelink.cluster.ClusterTotals;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
@@ -19,8 +20,10 @@ import org.corelink.feature.alert.RecordFile.Content;
 import org.corelink.files.SettingsFile;
 import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.gossip.MemberState;
+import org.corelink.node.Detail;
 import org.corelink.node.label.Label;
 import org.corelink.problem.Level;
+import org.corelink.problem.Problem;
 import org.corelink.problem.ProblemKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -250,5 +253,31 @@ class AlertsPageTest {
         assertThat(page().url("active")).isEqualTo("alerts");
         assertThat(page("/alerts", Map.of("text", new String[] {"a&b"})).url("history"))
                 .isEqualTo("alerts?view=history&text=a%26b");
+    }
+
+    @Test
+    void alertWithoutARuleSaysThatItNotifiesNobody() {
+        tick(ProblemExamples.of(ProblemKind.HOT));
+        assertThat(rows("attention")).singleElement().matches(AlertRow::isUnsent);
+        tick(ProblemExamples.of(ProblemKind.HEAT));
+        assertThat(rows("attention")).isNotEmpty().noneMatch(AlertRow::isUnsent);
+    }
+
+    @Test
+    void crashOfOnlyCoreLinkHasOneCauseAndPointsToItsLog() {
+        NodeView node = offline(1)[0];
+        tick(node);
+        Detail outage = new Detail.Outage(Detail.Outage.Symptom.PORT_CLOSED, null, null, null, false, null);
+        view = view.compared(
+                Map.of(node.id(), List.of(new Problem(ProblemKind.LAST_MINUTE, null, now, outage, node.name()))), now);
+        tick(node);
+
+        List<AlertRow> all =
+                Stream.concat(rows("attention").stream(), rows("info").stream()).toList();
+        assertThat(all).hasSize(2).allMatch(row -> row.nextStep().startsWith("Check CoreLink's log"));
+        assertThat(all)
+                .filteredOn(row -> row.cause().contains("Likely cause"))
+                .singleElement()
+                .matches(row -> row.cause().contains("CoreLink crashed"));
     }
 }

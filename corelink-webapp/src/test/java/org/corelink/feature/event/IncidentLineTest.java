@@ -34,8 +34,9 @@ class IncidentLineTest {
         Detail heat = new Detail.Temperature(92, true);
         assertThat(line(EventKind.GPU_HOT, "heat", heat, true))
                 .extracting(IncidentLine::where, IncidentLine::text)
-                .containsExactly("a GPU 3", "GPU throttled at 92 °C");
-        assertThat(line(EventKind.GPU_HOT, "heat", heat, false).text()).isEqualTo("GPU was throttled at 92 °C");
+                .containsExactly("a GPU 3", "GPU overheating, throttled at 92 °C");
+        assertThat(line(EventKind.GPU_HOT, "heat", heat, false).text())
+                .isEqualTo("GPU was overheating, throttled at 92 °C");
     }
 
     @Test

@@ -399,6 +399,7 @@ class ManagerIT {
             browser.signIn(page, operator);
             browser.await("the page", () -> browser.is("#connection[data-state=live]"));
             assertThat(browser.texts("#resampled")).containsExactly("");
+            browser.find("[data-key=diagnostics] summary").click();
             browser.find(".resample button").click();
             browser.await("what came of it", () -> browser.texts("#resampled").equals(List.of("Refreshing metrics.")));
             assertThat(browser.place()).isEqualTo("/" + page);
