@@ -8,6 +8,7 @@
     'benchmarks.html#Add_a_program': 'benchmarks.html#Gossip',
     'benchmarks.html#Console': 'benchmarks.html#Web_UI',
     'benchmarks.html#Cost_for_the_host': 'benchmarks.html#Overhead_on_a_node',
+    'benchmarks.html#Targets': 'benchmarks.html#Commands_and_the_queue',
     'cluster.html#Add_nodes': 'network.html#Add_nodes',
     'cluster.html#Alerts': 'alerts.html#Set_up_notifications',
     'cluster.html#Evict_a_node': 'encryption.html#Evict_a_node',
