@@ -199,7 +199,8 @@ public record AlertRow(List<Item> items, AlertSettings settings, ZoneId zone, In
         return problem != null
                 && level() != Level.NOTE
                 && items.stream().allMatch(item -> item.alerts().isEmpty())
-                && (settings.rule(problem.key()).isEmpty() || !settings.isSent(problem.key()));
+                && problem.kind() != ProblemKind.SUSPECT
+                && (problem.kind().delays().alert() == null || !settings.isSent(problem.key()));
     }
 
     /** The time until a notification is sent; empty if none is pending. */
