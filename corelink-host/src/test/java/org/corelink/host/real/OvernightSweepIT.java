@@ -452,6 +452,20 @@ class OvernightSweepIT {
                 ws1.runAs("ben", "corelink kill --yes clicked");
             }
 
+            String filler = ws1.runAs("ben", "corelink run -d -n 4 sleep 1000");
+            await(() -> assertThat(
+                            ws1.tryAs("ben", "corelink run --no-wait true").output())
+                    .contains("add --node"));
+            paste(
+                    ben,
+                    "corelink run "
+                            + printed(
+                                    "add (--node .*)",
+                                    ws1.tryAs("ben", "corelink run --no-wait true")
+                                            .output()) + " sh -c 'echo \"<on $(hostname)>\"'");
+            await(() -> assertThat(ben.output()).containsPattern("<on ws[23]>"));
+            ws1.runAs("ben", "corelink kill " + filler);
+
             paste(
                     admin,
                     printed(

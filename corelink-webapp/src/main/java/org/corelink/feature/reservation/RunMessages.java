@@ -16,6 +16,7 @@ import org.corelink.files.ShellWord;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
+import org.corelink.job.cluster.RecordHead;
 import org.corelink.linux.Uptime;
 import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.Reservation;
@@ -96,9 +97,15 @@ record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
         return view.get().nodes().stream()
                 .filter(node -> !node.self() && search.free(node) >= count)
                 .max(Comparator.comparingLong(search::free))
-                .map(node ->
-                        node.name() + " has " + search.free(node) + " free. To use them, add " + NodeNames.option(node))
+                .map(node -> node.name() + " has " + search.free(node) + " free. " + howToUse(node, count))
                 .orElseGet(() -> asleep(view.get(), count, search));
+    }
+
+    /** Only a node that shares its records is known to take {@code --node}. */
+    private static String howToUse(NodeView node, int count) {
+        return RecordHead.of(node).isPresent()
+                ? "To use them, add " + NodeNames.option(node)
+                : "For a shell with them: " + NodeNames.sshWithTerminal(node) + " corelink run -n " + count;
     }
 
     /** Names a sleeping node with enough GPUs; empty if there is none. */
