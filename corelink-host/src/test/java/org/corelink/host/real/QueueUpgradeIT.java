@@ -72,6 +72,11 @@ class QueueUpgradeIT {
                 awaitQueued(hosts, 4);
             }
             for (RealHost host : hosts) {
+                // That release takes any orphan of the last 30 seconds for a part of the job that has just ended.
+                await(() -> assertThat(host.run("ps -o etimes= -p $(pgrep -o -f [-]-wrapped)")
+                                .strip())
+                        .asInt()
+                        .isGreaterThan(30));
                 advance(host, "second", "first\nsecond\nthird");
                 advance(host, "third", "first\nsecond\nthird\nfourth");
                 assertThat(host.run("find /var/lib/corelink -name '*.bad'")).isEmpty();
