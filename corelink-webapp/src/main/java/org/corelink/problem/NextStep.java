@@ -37,6 +37,7 @@ public record NextStep(String name, String command) {
     static final NextStep REVIEW_CRASH = new NextStep("review-crash", FORMER_LOG);
     static final NextStep REVIEW_POWER = new NextStep("review-power", FORMER_LOG);
     static final NextStep REVIEW_REBOOT = new NextStep("review-reboot", FORMER_LOG);
+    static final NextStep REVIEW_SERVER = new NextStep("review-server", SERVER_LOG);
     static final NextStep REVIEW_OUTAGE = new NextStep("review-outage", FORMER_LOG);
 
     /** The card is broken, or needs a restart of the node, or a reset. */
@@ -48,7 +49,7 @@ public record NextStep(String name, String command) {
             case CRASH -> REVIEW_CRASH;
             case POWER -> REVIEW_POWER;
             case NETWORK -> new NextStep("review-network", "sudo dmesg -T | tail -n 200");
-            case STOPPED -> new NextStep("review-server", SERVER_LOG);
+            case STOPPED -> REVIEW_SERVER;
             case SHUTDOWN -> new NextStep("review-shutdown", FORMER_LOG);
             case UNKNOWN, PLANNED, REBOOT -> isOnline ? REVIEW_REBOOT : REVIEW_OUTAGE;
         };

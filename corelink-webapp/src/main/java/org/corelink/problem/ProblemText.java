@@ -152,7 +152,9 @@ public record ProblemText(
 
     /** The first of these parts that the kind has, in the variant for its details. A damaged file can have details that fit none. */
     private Optional<String> format(List<String> parts) {
-        String variant = DetailText.variant(problem.detail());
+        String variant = problem.kind() == ProblemKind.DOWN && problem.step().equals(NextStep.REVIEW_SERVER)
+                ? "stopped"
+                : DetailText.variant(problem.detail());
         Map<String, Object> values = subject();
         values.putAll(DetailText.values(problem.detail(), node, gpus));
         if (problem.detail() instanceof Outage) {
