@@ -449,7 +449,7 @@ public enum ProblemKind {
             false,
             ofGpus(GpuConditions::held),
             "ask-user",
-            "",
+            "{programs}",
             Delays.of(null, ofHours(2), ofMinutes(1)));
 
     public static final List<String> KEYS =

@@ -34,8 +34,8 @@ public record Keyboard(TestBrowser browser) {
     /** The name of the control with the focus. */
     public String focused() {
         return String.valueOf(browser.run("""
-            const { ariaLabel, textContent } = document.activeElement;
-            return (ariaLabel ?? textContent).trim().replace(/\\s+/g, ' ')\
+            const { ariaLabel, labels, textContent } = document.activeElement;
+            return (ariaLabel ?? labels?.[0]?.textContent ?? textContent).trim().replace(/\\s+/g, ' ')\
             """));
     }
 }

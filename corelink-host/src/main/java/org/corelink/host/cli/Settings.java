@@ -34,8 +34,36 @@ final class Settings implements IDefaultValueProvider {
 
     /** Options for a single call. */
     private static final Set<String> NEVER = Set.of(
-            "help", "version", "verbose", "json", "fix", "save", "ca-hash", "for", "no-wait", "gpus", "gpu", "until",
-            "node", "note", "all", "names", "by", "from", "merge", "force", "shared", "yes");
+            "help",
+            "version",
+            "verbose",
+            "json",
+            "fix",
+            "save",
+            "ca-hash",
+            "for",
+            "no-wait",
+            "gpus",
+            "gpu",
+            "until",
+            "node",
+            "note",
+            "all",
+            "names",
+            "by",
+            "from",
+            "merge",
+            "force",
+            "shared",
+            "yes",
+            "name",
+            "output",
+            "detach",
+            "reason",
+            "follow",
+            "tail",
+            "forwarded",
+            "waiting-since");
 
     private final List<Path> files;
     private final Map<String, Setting> settings;
