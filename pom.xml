@@ -90,7 +90,7 @@
     <commons-exec.version>1.6.0</commons-exec.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>3.30.17</jline.version>
-    <jackson.version>3.2.4</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jspecify.version>1.0.1</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
     <prometheus-metrics.version>1.10.0</prometheus-metrics.version>
@@ -102,11 +102,11 @@
     <jazzer.version>0.30.0</jazzer.version>
     <archunit.version>1.5.1</archunit.version>
     <arquillian.version>1.10.2.Final</arquillian.version>
-    <selenium.version>4.52.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
-    <jacoco.version>0.8.14</jacoco.version>
-    <errorprone.version>2.52.0</errorprone.version>
+    <jacoco.version>0.8.16</jacoco.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
 
     <maven-toolchains.version>3.3.0</maven-toolchains.version>
