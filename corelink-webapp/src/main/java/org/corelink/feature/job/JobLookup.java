@@ -73,7 +73,8 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
                         + word + ", which is " + name(meanings.get(1)) + ". Use one of these IDs.");
             }
             if (meanings.isEmpty()) {
-                throw unknown(word.substring(word.indexOf('/') + 1));
+                int slash = word.indexOf('/');
+                throw unknown(slash < 0 ? self() : node(word.substring(0, slash)), word.substring(slash + 1));
             }
             ids.add(meanings.getFirst());
         }
@@ -111,7 +112,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
                 .map(JobId::of)
                 .toList();
         return Stream.concat(
-                        Stream.of(id).filter(_ -> !node.self() || own.contains(id)),
+                        Stream.of(id).filter(_ -> id.number() > 0 && (!node.self() || own.contains(id))),
                         ofSlurm.stream().limit(ofSlurm.contains(id) ? 0 : 1))
                 .toList();
     }
@@ -162,10 +163,12 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
         return view.node(id.node()).map(NodeView::name).orElse(id.node().value()) + "/" + id.number();
     }
 
-    /** The records that this node has of these jobs. */
+    /** The records that this node has of these jobs. Those of earlier releases all have the number 0, so no ID means them. */
     public Map<JobId, JobRecord> records(Collection<JobId> ids) {
         Set<JobId> wanted = Set.copyOf(ids);
-        return tracker.records(Instant.MIN, part -> wanted.contains(JobId.of(part))).stream()
+        return tracker
+                .records(Instant.MIN, part -> part.record().number() > 0 && wanted.contains(JobId.of(part)))
+                .stream()
                 .collect(Collectors.toMap(JobId::of, JobPart::record));
     }
 
@@ -179,14 +182,14 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
         Map<JobId, JobRecord> records = records(ids);
         for (JobId id : ids) {
             if (!records.containsKey(id)) {
-                throw unknown(id.number());
+                throw unknown(self(), id.number());
             }
         }
         return ids.stream().map(id -> Objects.requireNonNull(records.get(id))).toList();
     }
 
-    private CommandException unknown(Object number) throws CommandException {
-        return CommandException.usage(self().name() + " has no job " + number
+    private static CommandException unknown(NodeView node, Object number) {
+        return CommandException.usage(node.name() + " has no job " + number
                 + ". To list your jobs and their nodes: corelink jobs --all mine");
     }
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -34,7 +35,7 @@ import org.junit.jupiter.api.Test;
 
 class JobsActionTest {
     private final NodeView self = Views.self(Views.node("ws1", 0));
-    private final ClusterView view = Views.view(1, self);
+    private final ClusterView view = Views.view(1, self, Views.node("ws2", 0));
     private final NodeJobs records = new NodeJobs();
     private final Instant now = Instant.now();
 
@@ -120,6 +121,14 @@ class JobsActionTest {
         assertThat(lookup("anna").resolve(List.of("ws1/17\nWS1/18,ws1/17")))
                 .map(JobId::number)
                 .containsExactly(17L, 18L);
+    }
+
+    @Test
+    void zeroIsNoJobOnAnyNode() {
+        Map.of("0", "ws1 has no job 0.", "ws2/0", "ws2 has no job 0.", "WS2/000", "ws2 has no job 000.")
+                .forEach(
+                        (id, message) -> assertThatThrownBy(() -> lookup("anna").resolve(List.of(id)))
+                                .hasMessageStartingWith(message));
     }
 
     @Test
