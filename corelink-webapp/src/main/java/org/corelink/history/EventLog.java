@@ -1,5 +1,6 @@
 package org.corelink.history;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -199,6 +200,15 @@ public record EventLog(long start, long last, List<ClusterEvent> events, Map<Eve
 
         public EventDetails withNode(NodeId id, String name) {
             return new EventDetails(kind, id, name, gpus, count, problem, detail, errors);
+        }
+
+        /** How long a problem must last, or be gone, before it gets this event. */
+        public Duration delay() {
+            return problemKind()
+                    .map(ProblemKind::delays)
+                    .filter(delays -> delays.event() != null)
+                    .map(delays -> kind.isEnd() ? delays.end() : delays.event())
+                    .orElse(Duration.ZERO);
         }
 
         /** The kind of the problem that begins or ends; empty for none. */

@@ -45,20 +45,22 @@ public final class SimulatedEvents {
                     event(update, EventKind.RESTARTED, id, number, List.of(), new Detail.Text("CoreLink was updated")));
             night.of(number).forEach(fault -> {
                 List<Integer> gpus = fault.gpu() == SimulatedNight.NO_GPU ? List.of() : List.of(fault.gpu());
-                events.add(event(fault.start(), start(fault), id, number, gpus, detail(fault)));
+                events.add(delayed(event(fault.start(), start(fault), id, number, gpus, detail(fault)), night));
                 if (fault.kind() == FaultKind.NODE_DOWN) {
                     events.add(problem(fault.start() + LAST_MINUTE, id, number, ProblemKind.LAST_MINUTE, LOST));
                     events.add(problem(
                             fault.end() + 1, id, number, ProblemKind.CRASHED, new Detail.Reboot(SimulatedNight.CRASH)));
                 }
                 if (fault.end() < night.end()) {
-                    events.add(event(
-                            fault.end(),
-                            end(fault),
-                            id,
-                            number,
-                            gpus,
-                            fault.kind() == FaultKind.NODE_DOWN ? Detail.NONE : detail(fault)));
+                    events.add(delayed(
+                            event(
+                                    fault.end(),
+                                    end(fault),
+                                    id,
+                                    number,
+                                    gpus,
+                                    fault.kind() == FaultKind.NODE_DOWN ? Detail.NONE : detail(fault)),
+                            night));
                 }
             });
         });
@@ -73,6 +75,15 @@ public final class SimulatedEvents {
         String name = String.format(Locale.ROOT, "sim-%03d", number);
         EventDetails details = EventDetails.of(kind, id, name, gpus, detail);
         return new ClusterEvent(seconds * MILLIS + number, Instant.ofEpochSecond(seconds), details);
+    }
+
+    /** As late as a real node reports it, but not in the future. */
+    private static ClusterEvent delayed(ClusterEvent event, SimulatedNight night) {
+        long delay = Math.clamp(
+                night.end() - 1 - event.time().getEpochSecond(),
+                0,
+                event.news().delay().toSeconds());
+        return new ClusterEvent(event.number() + delay * MILLIS, event.time().plusSeconds(delay), event.news());
     }
 
     private static ClusterEvent problem(long seconds, NodeId id, int number, ProblemKind kind, Detail detail) {

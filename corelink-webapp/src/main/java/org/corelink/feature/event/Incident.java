@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param event the one that explains it best
  * @param nodes number of nodes; 1 for a problem
- * @param start time of the first event
+ * @param start of the problem, or time of the first change
  * @param end of a problem, or time of the last change; null if no event has it, for example because this console was off
  */
 public record Incident(

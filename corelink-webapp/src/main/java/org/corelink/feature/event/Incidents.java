@@ -1,8 +1,10 @@
 package org.corelink.feature.event;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -81,7 +83,16 @@ public final class Incidents {
         private Incident incident() {
             boolean isOver = last != null && open.isEmpty();
             ClusterEvent event = isOver ? cause : first;
-            return new Incident(event.with(List.copyOf(gpus)), 1, first.time(), isOver ? last.time() : null);
+            return new Incident(event.with(List.copyOf(gpus)), 1, occurred(first), isOver ? end(last) : null);
+        }
+
+        /** A reboot ends some problems without a delay. */
+        private Instant end(ClusterEvent event) {
+            return occurred(event).isBefore(first.time()) ? event.time() : occurred(event);
+        }
+
+        private static Instant occurred(ClusterEvent event) {
+            return event.time().minus(event.news().delay());
         }
     }
 
@@ -171,7 +182,10 @@ public final class Incidents {
     public static List<Incident> problems(Collection<ClusterEvent> events) {
         Courses courses = new Courses();
         events.forEach(courses::add);
-        return courses.all.reversed().stream().map(Course::incident).toList();
+        return courses.all.reversed().stream()
+                .map(Course::incident)
+                .sorted(Comparator.comparing(Incident::start).reversed())
+                .toList();
     }
 
     private static List<Place> places(EventDetails news) {

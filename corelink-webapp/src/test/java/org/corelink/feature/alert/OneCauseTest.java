@@ -1,8 +1,11 @@
 package org.corelink.feature.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -184,6 +187,22 @@ class OneCauseTest {
         show(Cause.ADVICE.failure.with(GpuMetric.XID, 95), SHORT);
         assertThat(problems()).hasSize(2);
         assertThat(messages()).containsExactly(true, true);
+    }
+
+    @Test
+    void historyHasTheStartThatTheActiveAlertHadAndItsTrueEnd() {
+        show(ProblemExamples.FIRST, SHORT);
+        show(with(GpuMetric.TEMPERATURE, 99), Duration.ofMinutes(20));
+        Instant since = Objects.requireNonNull(problems().getFirst().since());
+        show(ProblemExamples.FIRST, Duration.ofMinutes(20));
+
+        assertThat(Incidents.problems(cluster.nodes.getFirst().events))
+                .singleElement()
+                .satisfies(incident -> {
+                    assertThat(incident.start()).isCloseTo(since, within(10, ChronoUnit.SECONDS));
+                    assertThat(incident.end())
+                            .isCloseTo(since.plus(Duration.ofMinutes(20)), within(10, ChronoUnit.SECONDS));
+                });
     }
 
     /** A reset is due, and the GPU is lost before anybody has reset it. */

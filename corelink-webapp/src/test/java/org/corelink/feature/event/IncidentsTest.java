@@ -25,8 +25,9 @@ class IncidentsTest {
         event(seconds, new EventDetails(kind, new NodeId(node), node, Arrays.asList(gpus), 1, ""));
     }
 
+    /** Something happens at this second, and is reported with the usual delay. */
     private void event(int seconds, EventDetails news) {
-        events.add(new ClusterEvent(events.size() + 1, at(seconds), news));
+        events.add(new ClusterEvent(events.size() + 1, at(seconds).plus(news.delay()), news));
     }
 
     private void cause(int seconds, String problem, String text) {
