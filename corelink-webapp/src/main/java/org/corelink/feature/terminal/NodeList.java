@@ -70,7 +70,10 @@ public final class NodeList {
         if (!hidden.isEmpty() && !options.columns().isBlank()) {
             lines.add("Not shown, because the terminal is too narrow: " + hidden);
         }
-        return lines;
+        int width = table.width().orElse(Integer.MAX_VALUE);
+        return lines.stream()
+                .flatMap(line -> line.length() <= width ? Stream.of(line) : TextTable.wrap(line, width).stream())
+                .toList();
     }
 
     /** Joins the parts with dots, and starts a new line where the next one wouldn't fit. */

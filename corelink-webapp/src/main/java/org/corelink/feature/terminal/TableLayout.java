@@ -80,8 +80,14 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
         List<Column> columns = byPriority(selected, format);
         Map<Column, Integer> given = table.fit(
                 columns.stream().filter(column -> column != Column.PROBLEM).toList(),
-                column -> natural(column, rows, format),
+                column -> Math.min(
+                        natural(column, rows, format), column == Column.MODEL ? minWidth(column) : TextTable.WHOLE),
                 TableLayout::minWidth);
+        // The start of a GPU type says enough, so it only gets the room that names leave.
+        given.computeIfPresent(
+                Column.MODEL,
+                (column, now) ->
+                        Math.min(natural(column, rows, format), now + table.room(given.values()) + table.gap()));
         // Alerts only get a column if no other text has to be shortened for it.
         if (selected.contains(Column.PROBLEM) && table.room(given.values()) >= TextTable.MIN_SENTENCE) {
             given.put(Column.PROBLEM, TextTable.MIN_SENTENCE);

@@ -53,6 +53,14 @@ class NodeListTest {
             """);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {40, 60, 80})
+    void hintsBreakBetweenWords(int width) {
+        List<String> lines = inTerminal(Listings.small(), width, "--by", "node");
+        assertThat(lines).allMatch(line -> StyledLine.width(line) <= width);
+        assertThat(String.join(" ", lines)).contains(NodeList.LEGEND);
+    }
+
     @Test
     void aBusyGpuWithoutAJobShowsTheReason() {
         Listing listing = Listings.small(
@@ -138,10 +146,8 @@ class NodeListTest {
 
     @Test
     void chosenColumnsThatDoNotFitAreNamed() {
-        assertThat(inTerminal(Listings.small(), 30, "--columns", "util,pcie,clock")
-                        .getLast())
-                .startsWith("Not shown")
-                .contains("clock");
+        assertThat(String.join(" ", inTerminal(Listings.small(), 30, "--columns", "util,pcie,clock")))
+                .endsWith("Not shown, because the terminal is too narrow: clock, pcie");
     }
 
     @Test

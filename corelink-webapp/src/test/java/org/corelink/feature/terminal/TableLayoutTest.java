@@ -12,6 +12,7 @@ import org.corelink.feature.terminal.Listing.ListedRow;
 import org.corelink.feature.terminal.TableLayout.Slot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TableLayoutTest {
@@ -36,6 +37,21 @@ class TableLayoutTest {
         TableLayout layout = TableLayout.of(DEFAULT, ENTRIES, 80, TableFormat.GPUS);
         assertThat(columns(layout)).contains(Column.USER, Column.RUN, Column.MODEL, Column.TEMPERATURE);
         assertThat(layout.slots()).allMatch(slot -> slot.bar() == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"80, 9", "200, 22"})
+    void gpuTypeIsShortenedBeforeTheJobName(int width, int expected) {
+        ListedRow first = ENTRIES.getFirst();
+        var values = new HashMap<>(first.values());
+        values.put(Column.MODEL.key(), "A100 80GB PCIe Passive");
+        values.put(ListedRow.JOB, "finetune_llama_with_lora.py");
+        TableLayout layout = TableLayout.of(
+                DEFAULT, List.of(new ListedRow(first.node(), values, List.of())), width, TableFormat.GPUS);
+        assertThat(layout.slots())
+                .filteredOn(slot -> slot.column() == Column.MODEL)
+                .extracting(Slot::width)
+                .containsExactly(expected);
     }
 
     @Test
