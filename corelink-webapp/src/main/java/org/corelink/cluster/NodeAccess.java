@@ -30,8 +30,7 @@ public enum NodeAccess {
         return this == UNENCRYPTED || this == NOT_JOINED;
     }
 
-    /**
-     * The node's page on its own web UI; empty if it has none that can be reached. */
+    /** The node's page on its own web UI; empty if it has none that can be reached. */
     public static Optional<String> ownPage(NodeView node, Visit visit) {
         return ownSite(node, visit)
                 .map(site ->

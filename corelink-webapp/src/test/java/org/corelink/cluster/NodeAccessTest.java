@@ -9,6 +9,8 @@ import org.corelink.gossip.NodeId;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeState;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NodeAccessTest {
     private static final NodeState STATE = Views.node("ws2").state();
@@ -41,6 +43,20 @@ class NodeAccessTest {
         assertThat(NodeAccess.ownPage(
                         node(MemberState.LEFT, false, published), new NodeAccess.Visit("localhost", 8_443, "ws1")))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ws1, ws2",
+        "WS1.lab.example, ws2.lab.example",
+        "10.1.0.1, 10.1.0.2",
+        "localhost, 10.1.0.2",
+        "proxy.lab.example, 10.1.0.2"
+    })
+    void browserThatUsesThisNodesNameGetsTheOtherOnesName(String visited, String linked) {
+        NodeView verified = node(MemberState.ONLINE, false, STATE).withEncrypted(true);
+        assertThat(NodeAccess.ownSite(verified, new NodeAccess.Visit(visited, 443, "ws1")))
+                .contains("https://" + linked + "/");
     }
 
     @Test
