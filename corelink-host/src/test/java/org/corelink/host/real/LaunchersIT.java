@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.GpuFeeder.SCRIPTS;
 import static org.corelink.host.real.GpuFeeder.bin;
 import static org.corelink.host.real.RealHost.await;
-import static org.corelink.testing.ExpectedFailure.expectFailure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -12,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,7 +40,6 @@ class LaunchersIT {
     private static final String STOPPED = "running, stopped \\((exit code|signal) [0-9]+\\)";
 
     private static final String STALLED = "running, stalled, (running, )?";
-    private static final String HANDLED_SIGNAL = "a job that handles the signal to stop is failed or finished";
     private static final AtomicInteger PORT = new AtomicInteger(29_500);
     private static final Map<Launcher, Instant> HUNG_SINCE = new EnumMap<>(Launcher.class);
 
@@ -147,6 +144,10 @@ class LaunchersIT {
         host.tryAs("anna", command.replace("ssh gpu1", "eval"));
     }
 
+    private static void killThroughCoreLink(JsonNode job) throws IOException {
+        host.runAs("anna", "corelink kill " + job.get("shortId").asText());
+    }
+
     private static String run(Launcher launcher, String ending, String gpus) throws IOException {
         String name = launcher.job(ending);
         long pid = start(launcher, ending, gpus);
@@ -154,6 +155,7 @@ class LaunchersIT {
         switch (ending) {
             case "ctrl_c" -> host.run("kill -INT -- -" + pid);
             case "kill" -> kill(job);
+            case "corelink_kill" -> killThroughCoreLink(job);
             default -> trigger(name);
         }
         String life = log.awaitEnd(name);
@@ -206,6 +208,9 @@ class LaunchersIT {
     void lightning() throws Exception {
         // After a rank has failed, rank 0 either fails too or kills itself.
         String failed = "running, failed \\((exit code 1|signal 9)\\)";
+        // After Ctrl-C, each rank exits with code 1, unless rank 0 kills it first. Only that signal shows that the job
+        // was stopped.
+        String interrupted = STOPPED + "|" + exactly(FAILED);
         assertEndings(
                 Launcher.LIGHTNING,
                 Map.of(
@@ -214,7 +219,7 @@ class LaunchersIT {
                         "error",
                         failed,
                         "ctrl_c",
-                        STOPPED,
+                        interrupted,
                         "out_of_memory",
                         failed + ", OOM killer"));
     }
@@ -231,14 +236,21 @@ class LaunchersIT {
                         "restart", exactly(SUCCEEDED)));
     }
 
-    /** Ray's driver exits with code 1 on Ctrl-C, and does so or aborts on SIGTERM. Lightning on one GPU exits with 0 on SIGTERM. */
+    /** On SIGTERM, Ray's driver exits with code 1 or aborts, and Lightning on one GPU exits with 0. */
     @ParameterizedTest
-    @CsvSource({"RAY, ctrl_c, '0,1'", "RAY, kill, '2,3'", "LIGHTNING, kill, 4"})
+    @CsvSource({"RAY, '2,3'", "LIGHTNING, 4"})
     @Order(3)
-    void launcherThatHandlesTheSignalIsStopped(Launcher launcher, String ending, String gpus) throws IOException {
-        String life = report(launcher.job(ending), run(launcher, ending, gpus));
-        assertThat(life).as("listed once, without a gap").matches("running, [a-z]+ \\([^,]+");
-        expectFailure(HANDLED_SIGNAL, () -> assertThat(life).matches(STOPPED));
+    void killedJobIsStoppedWhateverItsExitCode(Launcher launcher, String gpus) throws IOException {
+        assertThat(report(launcher.job("corelink_kill"), run(launcher, "corelink_kill", gpus)))
+                .matches(STOPPED);
+    }
+
+    /** The kernel reports exits, but not the signals that a process handles. The shell has no other result either. */
+    @Test
+    @Order(3)
+    void handledCtrlCLeavesTheExitCode() throws IOException {
+        assertThat(report(Launcher.RAY.job("ctrl_c"), run(Launcher.RAY, "ctrl_c", "0,1")))
+                .isEqualTo(FAILED);
     }
 
     private static void jupyter(String action, String notebook, String argument) throws IOException {
@@ -326,14 +338,16 @@ class LaunchersIT {
             // Only a job that has been seen since the restart has a utilization.
             await(() -> assertThat(host.api("runs").get("runs"))
                     .anyMatch(job -> job.get("program").asText().equals(name) && job.has("utilizationPercent")));
-            kill(log.await(name, job -> !job.get("killCommands").isEmpty()));
+            JsonNode job = log.await(name, each -> !each.get("killCommands").isEmpty());
+            if (launcher == Launcher.RAY) {
+                killThroughCoreLink(job);
+            } else {
+                kill(job);
+            }
         }
-        for (Launcher launcher : EnumSet.complementOf(EnumSet.of(Launcher.RAY))) {
+        for (Launcher launcher : Launcher.values()) {
             String name = launcher.job("hang");
             assertThat(report(name, log.awaitEnd(name))).matches(STALLED + "stopped.*");
         }
-        String ray = log.awaitEnd(Launcher.RAY.job("hang"));
-        assertThat(ray).matches(STALLED + "[^,]+");
-        expectFailure(HANDLED_SIGNAL, () -> assertThat(ray).matches(STALLED + "stopped.*"));
     }
 }
