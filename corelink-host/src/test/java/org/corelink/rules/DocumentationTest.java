@@ -132,9 +132,15 @@ class DocumentationTest {
 
     @Test
     void referenceListsTheColumnsOfTheTableInTheirOrder() throws IOException {
-        assertThat(MarkdownPage.inFirstCells(page("query.md").section("Columns"), Pattern.compile("(?<=`)[a-z]+(?=`)")))
+        Pattern name = Pattern.compile("(?<=`)[a-z]+(?=`)");
+        List<String> listed = MarkdownPage.inFirstCells(page("query.md").section("Columns"), name);
+        List<String> metrics = MarkdownPage.inFirstCells(page("readings.md").section("GPUs"), name);
+        assertThat(listed)
                 .isNotEmpty()
-                .isEqualTo(Column.all().stream().map(Column::key).toList());
+                .isEqualTo(Column.all().stream()
+                        .map(Column::key)
+                        .filter(key -> listed.contains(key) || !metrics.contains(key))
+                        .toList());
     }
 
     @Test

@@ -54,21 +54,16 @@ class MetricDocumentTest {
             String before = "";
             for (Column column : Column.all()) {
                 String start = "| `" + column.key() + "` |";
-                complete = withRow(complete, before, start, rest(column));
-                before = start;
+                // GPU metrics have their rows in readings.md.
+                if (page.contains(start)
+                        || Arrays.stream(GpuMetric.values())
+                                .noneMatch(metric -> metric.key().equals(column.key()))) {
+                    complete = withRow(complete, before, start, " | |");
+                    before = start;
+                }
             }
             return complete;
         });
-    }
-
-    private static String rest(Column column) {
-        for (GpuMetric metric : GpuMetric.values()) {
-            if (metric.key().equals(column.key())) {
-                String unit = metric.unit().usual().text();
-                return " " + metric.description() + " | " + (unit.isEmpty() ? "number" : unit) + " |";
-            }
-        }
-        return " | |";
     }
 
     /** The page with a row that starts so: its own, or a new one below the row that starts with {@code before}. */

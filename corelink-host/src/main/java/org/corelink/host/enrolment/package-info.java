@@ -15,6 +15,20 @@
  * proof    = HMAC-SHA256(token, "corelink-join/1 request" or "... reply", LF, SHA-256(binding), SHA-256(content))
  * binding  = tls-exporter of the connection (RFC 9266), 32 bytes
  * </pre>
+ *
+ * <p>A joining node offers the ALPN protocol {@code corelink-join/2}. If it's accepted, the request may include the node's short name, which the
+ * CA adds to its name constraints (permitted {@code ws2}, excluded {@code .ws2}). The node sends an empty message once it has stored the response.
+ * Without that message, the same name can reuse the invitation from the same IP address. Earlier releases negotiate no protocol, so a connection
+ * that ends without an error completes their join. At each renewal, a node takes the CA certificate from the handshake if it has the same key
+ * and more short names.
+ *
+ * <p>One name outside a CA copy's constraints invalidates a whole certificate. So a joined node's default certificate has no short name, and a
+ * second one is chosen by SNI. Each is renewed with its own request. With {@code corelink-join/3}, the response is followed by the default
+ * certificate (if a short name was requested), each version of the CA certificate, and an empty message. {@code corelink-renew/2} sends the
+ * versions in the same way.
+ *
+ * <p>HTTPS handshakes include the present CA certificate and up to six of the oldest, which is where earlier releases look for a {@code sites}
+ * fingerprint. {@code /ca.pem?sha256=FINGERPRINT} returns any version.
  */
 @NullMarked
 package org.corelink.host.enrolment;

@@ -9,6 +9,9 @@ import org.corelink.node.Section;
 /**
  * What a node publishes about its encryption. Sections only travel in the encrypted format, which authenticates the order.
  *
+ * <p>A byte of flags is followed by the order's cluster and number, 8 bytes each. The number is 1 to 10^15 - 1: seconds since 1970, or one more
+ * than the highest known number if that is greater.
+ *
  * @param isEncryptedOnly whether the node has turned off unencrypted traffic
  * @param isFixed whether its mode comes from an option
  * @param order the newest order that it knows

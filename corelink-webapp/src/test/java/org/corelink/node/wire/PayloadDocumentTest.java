@@ -21,9 +21,9 @@ import org.corelink.node.wire.WireField.PayloadKind;
 import org.corelink.node.wire.WireField.PublishedState;
 import org.junit.jupiter.api.Test;
 
-/** Compares the section on payloads of protocol.md with the code. */
+/** Compares PAYLOAD.md with the code. */
 class PayloadDocumentTest {
-    private static final Path DOCUMENT = Path.of("../src/site/markdown/protocol.md");
+    private static final Path DOCUMENT = Path.of("PAYLOAD.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`\\w+` \\d+.*?) \\| (\\w+) \\|");
     private static final Pattern FIELD = Pattern.compile("`(\\w+)` (\\d+)");
     private static final long NOW = 1_795_442_639_100L;
@@ -32,9 +32,7 @@ class PayloadDocumentTest {
     void allFieldsAreListedInTheirOrder() throws IOException {
         List<? extends WireField<?>> listed = listed();
         GeneratedDocument.check(DOCUMENT, page -> withRows(page, listed));
-        String document = Files.readString(DOCUMENT);
-        String section = document.substring(document.indexOf("\n## The payload\n"));
-        assertThat(ROW.matcher(section).results().flatMap(PayloadDocumentTest::fields))
+        assertThat(ROW.matcher(Files.readString(DOCUMENT)).results().flatMap(PayloadDocumentTest::fields))
                 .containsExactlyElementsOf(listed.stream()
                         .map(field -> field.name() + " " + field.key() + " "
                                 + field.home().name().toLowerCase(Locale.ROOT))
