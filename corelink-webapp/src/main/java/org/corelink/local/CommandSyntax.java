@@ -69,7 +69,7 @@ public record CommandSyntax(
         }
     }
 
-    Optional<Option> option(String name) {
+    public Optional<Option> option(String name) {
         return options.stream().filter(option -> option.names().contains(name)).findFirst();
     }
 }

@@ -135,26 +135,10 @@ public final class JobKiller {
         }
         // Queued jobs go first, or they would start on the GPUs of the others.
         List<Job> running = cancel(open, requester);
-        KillRule rule =
-                new KillRule(caller.user(), caller.isAdmin() && caller.mayView(), LoginDefinitions.firstPerson());
         Map<Job, KillPlan> plans = new LinkedHashMap<>();
         List<Job> refused = new ArrayList<>();
-        // A queued job may have started or ended in the meantime.
-        tracker.refresh(view.get(), new Moment(Instant.now(), System.nanoTime()));
-        for (Job job : tracker.runs().stream()
-                .map(JobStatus::job)
-                .filter(each -> running.stream().anyMatch(named -> each.hasId(named.id())))
-                .toList()) {
-            KillPlan plan = plan(
-                    job,
-                    owner -> KillJobForm.uid(owner) == caller.uid()
-                            ? Verdict.ALLOWED
-                            : caller.mayView()
-                                    ? rule.judge(owner.user(), owner.evidence(), KillJobForm.uid(owner))
-                                    : Verdict.FORBIDDEN);
-            plan = plan.processes().stream().allMatch(process -> canSignal(caller, process))
-                    ? plan
-                    : plan.byServer(ender.isPresent());
+        for (Job job : refreshed(running)) {
+            KillPlan plan = planFor(job, caller);
             if (plan.obstacle() != null && plan.obstacle() != Obstacle.NO_PROCESS) {
                 steps.warn(refusal(requester, job, plan.obstacle(), isForced)).exitCode(CommandException.FAILED);
                 refused.add(job);
@@ -163,24 +147,49 @@ public final class JobKiller {
             }
         }
         for (Map.Entry<Job, KillPlan> each : plans.entrySet()) {
-            List<RunningProcess> processes = each.getValue().processes();
-            if (processes.stream().allMatch(process -> canSignal(caller, process))) {
-                for (RunningProcess process : processes) {
-                    recorder.ifPresent(records -> records.onKill(process));
-                    audit(requester, each.getKey(), process, signalName(isForced), "sent by the command");
-                }
-                steps.signal(processes, isForced);
-            } else if (signal(each.getKey(), processes, isForced, requester).size() < processes.size()) {
-                steps.warn("Couldn't signal all processes of " + each.getKey().shortId()
-                                + ". CoreLink's log has the details.")
-                        .exitCode(CommandException.FAILED);
-            }
+            signalFor(caller, each.getKey(), each.getValue().processes(), isForced, steps);
         }
         return refused;
     }
 
-    private static boolean canSignal(Caller caller, RunningProcess process) {
-        return caller.isRoot() || process.uid() == caller.uid();
+    /** Those of the jobs that aren't over now. A queued job may have started or ended in the meantime. */
+    private List<Job> refreshed(List<Job> jobs) {
+        tracker.refresh(view.get(), new Moment(Instant.now(), System.nanoTime()));
+        return tracker.runs().stream()
+                .map(JobStatus::job)
+                .filter(each -> jobs.stream().anyMatch(named -> each.hasId(named.id())))
+                .toList();
+    }
+
+    private KillPlan planFor(Job job, Caller caller) {
+        KillRule rule = new KillRule(caller.user(), caller.isAdmin(), LoginDefinitions.firstPerson());
+        KillPlan plan = plan(job, owner -> {
+            long uid = KillJobForm.uid(owner);
+            if (uid == caller.uid()) {
+                return Verdict.ALLOWED;
+            }
+            return caller.mayView() ? rule.judge(owner.user(), owner.evidence(), uid) : Verdict.FORBIDDEN;
+        });
+        return canSignal(caller, plan.processes()) ? plan : plan.byServer(ender.isPresent());
+    }
+
+    private void signalFor(Caller caller, Job job, List<RunningProcess> processes, boolean isForced, ClientSteps steps)
+            throws InterruptedException {
+        Requester requester = new Requester(caller.person(), "");
+        if (canSignal(caller, processes)) {
+            for (RunningProcess process : processes) {
+                recorder.ifPresent(records -> records.onKill(process));
+                audit(requester, job, process, signalName(isForced), "sent by the command");
+            }
+            steps.signal(processes, isForced);
+        } else if (signal(job, processes, isForced, requester).size() < processes.size()) {
+            steps.warn("Couldn't signal all processes of " + job.shortId() + ". CoreLink's log has the details.")
+                    .exitCode(CommandException.FAILED);
+        }
+    }
+
+    private static boolean canSignal(Caller caller, List<RunningProcess> processes) {
+        return caller.isRoot() || processes.stream().allMatch(process -> process.uid() == caller.uid());
     }
 
     private String refusal(Requester requester, Job job, Obstacle obstacle, boolean isForced) {

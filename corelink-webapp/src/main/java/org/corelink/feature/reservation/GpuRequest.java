@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.corelink.files.PeriodEnd;
 import org.corelink.gpu.Gpu;
+import org.corelink.job.local.RunRequest;
 import org.corelink.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.Reservation.Scheduler;
@@ -39,7 +40,7 @@ public record GpuRequest(
         List<Integer> indexes = gpus.stream().map(Gpu::index).distinct().toList();
         return new Lease(
                 process,
-                Lease.run(process),
+                RunRequest.run(process),
                 Lease.partsOf(gpus),
                 last,
                 new Reservation(

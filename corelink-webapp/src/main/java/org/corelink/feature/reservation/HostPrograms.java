@@ -12,6 +12,7 @@ import org.corelink.exec.ProcessContainer;
 import org.corelink.exec.ProcessEnd;
 import org.corelink.gpu.DeviceNodes;
 import org.corelink.gpu.Gpu;
+import org.corelink.job.local.RunRequest;
 import org.corelink.linux.HostCounters;
 import org.corelink.linux.LinuxProcess;
 import org.corelink.linux.ProcStat;
@@ -121,7 +122,7 @@ final class HostPrograms implements Programs {
         }
 
         private boolean belongs(LinuxProcess source) {
-            String run = source.environment().get(Lease.RUN);
+            String run = source.environment().get(RunRequest.VARIABLE);
             if (run != null) {
                 return run.equals(lease.run()) && !AGENTS.contains(source.name());
             }

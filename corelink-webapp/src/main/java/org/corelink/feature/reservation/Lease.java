@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * GPUs of this node that a program has until it ends.
  *
  * @param process the first one of the program or, if that has ended, another one that still runs
- * @param run identifies the program: see {@link #RUN}
+ * @param run identifies the program: see {@link RunRequest#VARIABLE}
  * @param parts unique names of the parts that the program has, if its GPUs are divided (MIG); empty for whole GPUs
  * @param last when it ends, after the start of the host, if the user has named a duration; null otherwise
  */
@@ -26,18 +26,11 @@ public record Lease(
         @Nullable Duration last,
 
         Reservation reservation) {
-    /** Environment variable by which the processes of a program are known. Its children inherit it. */
-    public static final String RUN = RunRequest.VARIABLE;
-
     /** A smaller change of the clock moves no end. */
     private static final Duration SET = Duration.ofSeconds(5);
 
     public Lease {
         parts = List.copyOf(parts);
-    }
-
-    static String run(RunningProcess first) {
-        return RunRequest.run(first);
     }
 
     /** When the program started, in ticks of the kernel after its boot. */

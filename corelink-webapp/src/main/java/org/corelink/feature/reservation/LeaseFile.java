@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.files.StateFile;
+import org.corelink.job.local.RunRequest;
 import org.corelink.linux.RunningProcess;
 import org.jspecify.annotations.Nullable;
 
@@ -97,7 +98,7 @@ final class LeaseFile {
                 Long.parseLong(fields.group("pid")),
                 Long.parseLong(fields.group("uid")),
                 Long.parseLong(fields.group("start")));
-        String run = Objects.requireNonNullElse(details.group("run"), Lease.run(process));
+        String run = Objects.requireNonNullElse(details.group("run"), RunRequest.run(process));
         String[] first = run.split("\\.", 2);
         RunningProcess holder = time(details.group("doubt")) == null
                 ? process

@@ -17,6 +17,7 @@ import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
 import org.corelink.job.cluster.RecordHead;
+import org.corelink.job.local.RunRequest;
 import org.corelink.linux.Uptime;
 import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.Reservation;
@@ -184,7 +185,7 @@ record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
                     + " Use this instead: " + instead.formatted(question.count()) + "\n");
         }
         environment(question, own, all).forEach((name, value) -> answer.append("set " + name + "=" + value + "\n"));
-        answer.append("set " + Lease.RUN + "=" + lease.run() + "\n");
+        answer.append("set " + RunRequest.VARIABLE + "=" + lease.run() + "\n");
 
         return answer + "run";
     }

@@ -182,9 +182,10 @@ record RunQuestion(
 
     private static boolean takesValue(String word) {
         return word.equals("--port")
-                || ReservationSyntax.RUN.options().stream()
-                        .anyMatch(
-                                option -> option.names().contains(word) && option.arity() != CommandSyntax.Arity.NONE);
+                || ReservationSyntax.RUN
+                        .option(word)
+                        .filter(option -> option.arity() != CommandSyntax.Arity.NONE)
+                        .isPresent();
     }
 
     /** Whether the command is of a former release. */
