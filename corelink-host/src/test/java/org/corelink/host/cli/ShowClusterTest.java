@@ -232,7 +232,7 @@ class ShowClusterTest {
         console.accept("Bearer ");
         terminal.width = OptionalInt.of(40);
         assertThat(run("--nodes", "--columns", "util,mem,model,pcie")).isEqualTo(ExitCode.DONE);
-        assertThat(terminal.results)
-                .anyMatch(line -> line.startsWith("Not shown, because the terminal is too narrow: "));
+        assertThat(String.join(" ", terminal.results))
+                .endsWith("Not shown, because the terminal is too narrow: model, pcie");
     }
 }
