@@ -33,6 +33,9 @@ public final class PrintableText {
      * points become {@code ?}, and the rest after {@code maxLength} characters is cut off.
      */
     public static String clean(String text, int maxLength) {
+        if (isPrintable(text, maxLength) && text.indexOf(' ') < 0) {
+            return text;
+        }
         StringBuilder out = new StringBuilder();
         // Cut first: the input may be a megabyte. Each space that is dropped below costs one character of the result.
         String bounded = cut(text.strip(), 4 * maxLength);

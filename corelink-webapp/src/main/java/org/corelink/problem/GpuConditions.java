@@ -141,9 +141,10 @@ public final class GpuConditions {
     }
 
     static @Nullable Detail nvLinksDown(NodeState state, Gpu gpu) {
-        return gpu.inventory().nvLinks() == null
+        Integer expected = gpu.reading().value(GpuMetric.EXPECTED_NVLINKS);
+        return expected == null || gpu.inventory().nvLinks() == null
                 ? null
-                : narrow(gpu.inventory().activeNvLinks(), gpu.reading().value(GpuMetric.EXPECTED_NVLINKS));
+                : narrow(gpu.inventory().activeNvLinks(), expected);
     }
 
     private static @Nullable Detail narrow(int count, @Nullable Integer expected) {
@@ -161,13 +162,15 @@ public final class GpuConditions {
 
     /** A program holds memory and does not compute. A model server needs its memory until the next request. */
     static @Nullable Detail held(NodeState state, Gpu gpu) {
+        if (!FreeGpu.isIdle(gpu)) {
+            return null;
+        }
         GpuReading reading = gpu.reading();
         Long used = FreeGpu.memoryBeyondDesktop(reading);
         Integer total = reading.memoryTotalMiB();
         boolean isHeld = used != null
                 && total != null
                 && used * PERCENT > (long) total * HELD_MEMORY_PERCENT
-                && FreeGpu.isIdle(gpu)
                 && ServedModel.on(state, gpu.index()).noneMatch(ServedModel::isUsedToday);
         return isHeld ? Detail.NONE : null;
     }
