@@ -96,6 +96,19 @@ class ContainerInstallIT {
 
     @Test
     @Order(2)
+    void detachedJobsOfTheHostHaveResultsAndCanBeKilled() throws IOException {
+        String crash = host.runAs("anna", "corelink run -d -- sh -c 'echo no module; exit 3'");
+        assertThat(host.tryAs("anna", "corelink wait " + crash).exitCode()).isEqualTo(3);
+        assertThat(host.runAs("anna", "corelink logs " + crash)).contains("no module");
+
+        String sleep = host.runAs("anna", "corelink run -d -- sleep 600");
+        await(() -> host.run("pgrep -u anna -x sleep"));
+        host.runAs("anna", "corelink kill " + sleep);
+        assertThat(host.runAs("anna", "corelink jobs --json " + sleep)).contains("\"state\":\"stopped\"");
+    }
+
+    @Test
+    @Order(2)
     void imageHasTheTimeZoneOfTheHostAndNoticesAFrozenServer() throws IOException {
         assertTimeZoneAndHealthCheck("org.corelink.host.HostMain --serve");
     }

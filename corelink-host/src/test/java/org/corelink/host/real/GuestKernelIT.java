@@ -207,6 +207,15 @@ class GuestKernelIT {
                 .contains("SIGSEGV");
     }
 
+    @Test
+    @Order(5)
+    void detachedJobHasItsExitCodeAndLog() throws IOException {
+        String id = host.runAs("ben", "corelink run -d -- sh -c 'echo no module; exit 3'");
+
+        assertThat(host.tryAs("ben", "corelink wait " + id).exitCode()).isEqualTo(3);
+        assertThat(host.runAs("ben", "corelink logs " + id)).contains("no module");
+    }
+
     private static long unexpectedReboots() throws IOException {
         return host.api("events").findValuesAsText("problem").stream()
                 .filter("reboot"::equals)
@@ -232,6 +241,7 @@ class GuestKernelIT {
         }
         await(() -> assertThat(job(name + "_run.py").path("state").asText()).isEqualTo("running"));
         host.runAs("ben", "corelink reserve --node gpu1 --gpu " + gpu + " --for 2h");
+        host.runAs("ben", "corelink run -d --search gpu=0 --name " + name + "_queued -- touch " + name + ".started");
 
         outage.happen();
 
@@ -241,6 +251,8 @@ class GuestKernelIT {
         await(() -> assertThat(host.rows("reserved", "gpu")).contains(Integer.toString(gpu)));
         expect(name + "_plain.py", state, result, cause);
         expect(name + "_run.py", state, result, cause);
+        assertThat(job(name + "_queued").path("detail").asText()).contains("lost from the queue", result);
+        host.runAs("ben", "[ ! -e " + name + ".started ]");
     }
 
     private static List<String> identity() throws IOException {
