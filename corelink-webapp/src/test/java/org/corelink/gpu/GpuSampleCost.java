@@ -18,7 +18,8 @@ import org.corelink.gpu.smi.NvidiaSmiProcess;
 
 /**
  * Measures the cost of a sample through NVML and through nvidia-smi, for 1, 8 and 16 GPUs. Both use fakes, so the
- * driver's own cost is not included. With the argument {@code real} it measures the GPUs of this host.
+ * driver's own cost is not included. With the argument {@code real} it measures the GPUs of this host. To run it:
+ * {@code mvn -q -pl corelink-webapp -am -Pgpu-cost test -DskipTests}.
  */
 final class GpuSampleCost {
     private static final OperatingSystemMXBean PROCESS =

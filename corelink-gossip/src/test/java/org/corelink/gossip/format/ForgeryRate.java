@@ -8,7 +8,14 @@ import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.format.Codec.Decoding;
 import org.corelink.gossip.format.Message.Probe;
 
-/** Measures how many forged datagrams a core rejects in a second, and the CPU time of valid datagrams beside them. */
+/**
+ * Measures how many forged datagrams a core rejects in a second, and the CPU time of valid datagrams beside them. With Maven on JDK 25:
+ *
+ * <pre>
+ * mvn -pl corelink-gossip test-compile exec:exec -Dexec.executable=java -Dexec.classpathScope=test -Dtoolchain.jdk.mode=Never \
+ *     -Dexec.args="-XX:TieredStopAtLevel=1 -classpath %classpath org.corelink.gossip.format.ForgeryRate"
+ * </pre>
+ */
 final class ForgeryRate {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final int ROUNDS = 5;
