@@ -22,7 +22,7 @@ import org.corelink.linux.RunningProcess;
 /**
  * Finds what a program has left running when its first process has ended.
  *
- * <p>All its children inherit the variable {@link Lease#RUN}, also those in a session of their own whose parent has ended: nothing else that the
+ * <p>All its children inherit the variable {@link RunRequest#VARIABLE}, also those in a session of their own whose parent has ended: nothing else that the
  * kernel keeps about them leads back to the program, except a control group, which only systemd could give each program. A container lacks the variable, and is known by having only the
  * program's GPUs. Nothing else keeps them.
  */
