@@ -43,6 +43,9 @@ class GuestKernelIT {
     /** Users are only notified of a failure this long after they started the job. */
     private static final Duration UNWATCHED = Duration.ofMinutes(10);
 
+    /** A job of {@code run} that follows another within this time joins its sweep, and gets no email of its own. */
+    private static final Duration SWEEP_GAP = Duration.ofMinutes(2);
+
     /** Jobs without {@code run} share this GPU. */
     private static final int SHARED_GPU = 3;
 
@@ -116,7 +119,7 @@ class GuestKernelIT {
         }
     }
 
-    /** Two of the jobs of {@code run} spend the ten minutes in the queue. */
+    /** The jobs of {@code run} form a sweep, and two of them spend the ten minutes in the queue. */
     @Test
     @Order(2)
     void eachEndingHasItsResultAndNotification() throws Exception {
@@ -154,13 +157,21 @@ class GuestKernelIT {
                     } else {
                         host.write("/home/anna/" + script + ".ending", ending.statement);
                     }
-                    expect(script, ending.state, ending.result, ending.cause);
+                    boolean isInSummary = usesRun && ending != Ending.EXCEPTION;
+                    expect(script, ending.state, ending.result, isInSummary ? "" : ending.cause);
                 }
             }
         }
         host.gpus().clear(SHARED_GPU);
+        await(
+                Duration.ofMinutes(5),
+                () -> assertThat(emails("5 jobs on gpu1 have ended"))
+                        .singleElement()
+                        .asString()
+                        .contains("1 finished, 3 failed, 1 stopped", "segfault_run.py: SIGSEGV", "oom_kill_run.py: "));
         assertThat(Files.readString(mailbox).lines().filter(line -> line.startsWith("Subject:")))
-                .hasSize(6);
+                .as("three plain jobs, the sweep's first failure and its summary")
+                .hasSize(5);
     }
 
     private static String script(Ending ending, boolean usesRun) {
@@ -194,6 +205,10 @@ class GuestKernelIT {
     @Test
     @Order(4)
     void powerCutKeepsTheNodeAndFailsItsJobs() throws IOException {
+        Instant previous = Instant.parse(job("reboot_run.py").required("end").asText());
+        await(
+                SWEEP_GAP.multipliedBy(2),
+                () -> assertThat(Instant.now()).isAfter(previous.plus(SWEEP_GAP).plusSeconds(10)));
         long before = unexpectedReboots();
         Outage cut = () -> {
             guest.cutPower();
