@@ -28,22 +28,19 @@ class DocumentedLinesIT {
     private static final Path PAGES = Path.of(System.getProperty("corelink.sources"), "src/site/markdown");
     private static final Pattern LINE = Pattern.compile("(?m)^ {4,}((?:sudo )?(?:\\./)?corelink (?:--)?[a-z][^\\n]*)$");
 
-    /** Lines that other tests run, with addresses and secrets of their own. */
-    private static final Map<String, Class<?>> ELSEWHERE = Map.of(
-            "--start",
-            DockerIT.class,
-            "--stop",
-            DockerIT.class,
-            "--join",
-            DockerIT.class,
-            "--run",
-            RunIT.class,
-            "--encrypt",
-            LiveEncryptionIT.class,
-            "--evict",
-            SealedClusterIT.class,
-            "--rotate-keys",
-            KeyRotationIT.class);
+    /** Lines that other tests run, with addresses, secrets and job IDs of their own. */
+    private static final Map<String, Class<?>> ELSEWHERE = Map.ofEntries(
+            Map.entry("--start", DockerIT.class),
+            Map.entry("--stop", DockerIT.class),
+            Map.entry("--join", DockerIT.class),
+            Map.entry("--run", RunIT.class),
+            Map.entry("--jobs", DetachedRunIT.class),
+            Map.entry("--logs", DetachedRunIT.class),
+            Map.entry("--wait", DetachedRunIT.class),
+            Map.entry("--kill", DetachedRunIT.class),
+            Map.entry("--encrypt", LiveEncryptionIT.class),
+            Map.entry("--evict", SealedClusterIT.class),
+            Map.entry("--rotate-keys", KeyRotationIT.class));
 
     /** What an admin's commands print on a running node without GPUs. */
     private static final Map<String, String> ADMIN_OUTPUT = Map.of(
