@@ -50,7 +50,11 @@ public final class JobKiller {
     private final AuditLog audit;
 
     /** Who asks. The address is empty for a local command. */
-    record Requester(String user, String address) {}
+    record Requester(String user, String address) {
+        static Requester of(Caller caller) {
+            return new Requester(caller.person(), "");
+        }
+    }
 
     /**
      * @param ender empty if the server doesn't run as root
@@ -122,7 +126,7 @@ public final class JobKiller {
      */
     public List<Job> kill(List<JobStatus> jobs, Caller caller, boolean isForced, ClientSteps steps)
             throws CommandException, InterruptedException {
-        Requester requester = new Requester(caller.person(), "");
+        Requester requester = Requester.of(caller);
         List<Job> open = jobs.stream()
                 .filter(status -> !status.state().isOver())
                 .map(JobStatus::job)
@@ -137,8 +141,9 @@ public final class JobKiller {
         List<Job> running = cancel(open, requester);
         Map<Job, KillPlan> plans = new LinkedHashMap<>();
         List<Job> refused = new ArrayList<>();
+        KillRule rule = new KillRule(caller.user(), caller.isAdmin(), LoginDefinitions.firstPerson());
         for (Job job : refreshed(running)) {
-            KillPlan plan = planFor(job, caller);
+            KillPlan plan = planFor(job, caller, rule);
             if (plan.obstacle() != null && plan.obstacle() != Obstacle.NO_PROCESS) {
                 steps.warn(refusal(requester, job, plan.obstacle(), isForced)).exitCode(CommandException.FAILED);
                 refused.add(job);
@@ -161,8 +166,7 @@ public final class JobKiller {
                 .toList();
     }
 
-    private KillPlan planFor(Job job, Caller caller) {
-        KillRule rule = new KillRule(caller.user(), caller.isAdmin(), LoginDefinitions.firstPerson());
+    private KillPlan planFor(Job job, Caller caller, KillRule rule) {
         KillPlan plan = plan(job, owner -> {
             long uid = KillJobForm.uid(owner);
             if (uid == caller.uid()) {
@@ -175,7 +179,7 @@ public final class JobKiller {
 
     private void signalFor(Caller caller, Job job, List<RunningProcess> processes, boolean isForced, ClientSteps steps)
             throws InterruptedException {
-        Requester requester = new Requester(caller.person(), "");
+        Requester requester = Requester.of(caller);
         if (canSignal(caller, processes)) {
             for (RunningProcess process : processes) {
                 recorder.ifPresent(records -> records.onKill(process));
