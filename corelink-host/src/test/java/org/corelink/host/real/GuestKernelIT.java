@@ -309,8 +309,9 @@ class GuestKernelIT {
     }
 
     private static List<String> emails(String script) throws IOException {
-        // Long lines are folded.
-        return Stream.of(Files.readString(mailbox).replace("=\n", "").split("MESSAGE FOLLOWS", -1))
+        // Long lines are folded, in one way in the body and in another in headers.
+        String unfolded = Files.readString(mailbox).replace("=\n", "").replace("\n ", " ");
+        return Stream.of(unfolded.split("MESSAGE FOLLOWS", -1))
                 .filter(email -> email.contains("Your " + script))
                 .toList();
     }
