@@ -194,7 +194,7 @@ class NeighboursIT {
     void consoleEndedBySigtermIsShownAsLeft() throws Exception {
         try (Neighbour ended = pluggedIn("ended")) {
             ended.start();
-            observer.await("ended", seen -> isOnline(seen, "ended"));
+            observer.await("ended with its GPUs", seen -> isOnline(seen, "ended") && seen.gpus("ended") == 2);
             ended.await("observer", seen -> isOnline(seen, "observer"));
             ended.process().terminate();
             ConsoleSnapshot left =
