@@ -18,7 +18,6 @@ import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,9 +35,6 @@ class VictoriaMetricsIT {
 
     @TempDir
     private Path folder;
-
-    @BeforeEach
-    void needPrograms() {}
 
     @AfterEach
     void stop() throws InterruptedException {
@@ -95,6 +91,7 @@ class VictoriaMetricsIT {
                 .filter(block -> block.startsWith("    " + start))
                 .findFirst()
                 .orElseThrow()
+                .stripTrailing()
                 .stripIndent();
     }
 
