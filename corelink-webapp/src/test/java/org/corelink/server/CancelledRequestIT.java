@@ -112,8 +112,9 @@ class CancelledRequestIT {
     @Test
     void streamThatIsCancelledAsItBeginsLogsNoError() throws Exception {
         List<String> errors = new CopyOnWriteArrayList<>();
-        Logger log = Logger.getLogger(answers.getContainer().getLogName());
-        log.setFilter(line -> errors.add(line.getMessage()));
+        String tomcat = answers.getContainer().getLogName();
+        List<Logger> logs = List.of(Logger.getLogger(tomcat), Logger.getLogger("org.jboss.weld.Servlet"));
+        logs.forEach(log -> log.setFilter(line -> errors.add(line.getMessage())));
         try (ConsoleClient client = client()) {
             client.signIn("viewer", PASSWORD);
             String connection = connection(client);
@@ -130,7 +131,7 @@ class CancelledRequestIT {
             }
             assertThat(errors).isEmpty();
         } finally {
-            log.setFilter(null);
+            logs.forEach(log -> log.setFilter(null));
         }
     }
 
