@@ -288,7 +288,7 @@ class GuestKernelIT {
     private static void expect(String script, String state, String result, String cause) throws IOException {
         await(() -> assertThat(job(script).has("end")).isTrue());
         JsonNode job = job(script);
-        assertThat(job.path("state").asText()).as(script).isEqualTo(state);
+        assertThat(job.path("state").asText()).as("%s", job).isEqualTo(state);
         assertThat(job.path("detail").asText()).as(script).contains(result);
         if (!cause.isEmpty()) {
             await(

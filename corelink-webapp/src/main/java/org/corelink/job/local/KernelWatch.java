@@ -21,8 +21,10 @@ import org.corelink.shared.Impure;
 final class KernelWatch implements ProcessWatch {
     private static final long CGROUP_CHECK_SECONDS = 10;
 
-    /** How long the exit status can take: until a zombie's parent collects it, or the kernel's event arrives. */
-    private static final long STATUS_SECONDS = 3;
+    /** How long the cause of an exit can take: until a zombie's parent collects it, or the kernel's event or message arrives. */
+    private static final long WAIT_SECONDS = 3;
+
+    private static final int SIGKILL = 9;
 
     private final RunningProcess process;
     private final LinuxProcess files;
@@ -36,6 +38,7 @@ final class KernelWatch implements ProcessWatch {
     private final ActivityWatch activity;
     private long cgroupChecked;
     private long gone = -1;
+    private OptionalInt status = OptionalInt.empty();
     private boolean isStopped;
     private boolean isFrozen;
 
@@ -61,19 +64,21 @@ final class KernelWatch implements ProcessWatch {
             return Optional.empty();
         }
         gone = gone < 0 ? uptimeSeconds : gone;
-        OptionalInt status = wasThere ? end.status() : OptionalInt.empty();
+        if (status.isEmpty() && wasThere) {
+            status = end.status();
+        }
         if (status.isEmpty() && stat.isPresent()) {
             status = stat.get().exitStatus();
         }
-        if (status.isEmpty() && wasThere && uptimeSeconds - gone < STATUS_SECONDS) {
-            return Optional.empty();
-        }
         String error = kernel.map(log -> log.about(process.pid())).orElse("");
-        return Optional.of(Exit.of(status, error, mayBeOomVictim(status, uptimeSeconds), gone));
+        Exit exit = Exit.of(status, error, mayBeOomVictim(uptimeSeconds), gone);
+        // The OOM killer logs its victim after it has sent the signal, and another thread reads that log.
+        boolean mayLearnMore = status.isEmpty() ? wasThere : exit.isSignal(SIGKILL) && kernel.isPresent();
+        return mayLearnMore && uptimeSeconds - gone < WAIT_SECONDS ? Optional.empty() : Optional.of(exit);
     }
 
     /** The kernel log names each victim. The counter only helps without it, or for a shell that reports its child's signal. */
-    private boolean mayBeOomVictim(OptionalInt status, long uptimeSeconds) {
+    private boolean mayBeOomVictim(long uptimeSeconds) {
         memory.look(uptimeSeconds);
         boolean isSignal = status.isPresent() && FailedProcess.exit(status.getAsInt()) instanceof ExitReason.Signal;
         return memory.haveHappened(uptimeSeconds)
