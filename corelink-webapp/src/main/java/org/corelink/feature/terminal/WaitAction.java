@@ -1,5 +1,7 @@
 package org.corelink.feature.terminal;
 
+import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,6 @@ import org.corelink.shared.Impure;
 @Impure
 record WaitAction(JobLookup jobs, CommandArguments arguments) {
     private static final int OF_SIGNAL = 128;
-    private static final int SIGKILL = 9;
 
     LocalReply run() throws CommandException {
         List<JobId> ids = ids();

@@ -1,5 +1,7 @@
 package org.corelink.job.local;
 
+import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
+
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -23,8 +25,6 @@ final class KernelWatch implements ProcessWatch {
 
     /** How long the cause of an exit can take: until a zombie's parent collects it, or the kernel's event or message arrives. */
     private static final long WAIT_SECONDS = 3;
-
-    private static final int SIGKILL = 9;
 
     private final RunningProcess process;
     private final LinuxProcess files;

@@ -1,5 +1,7 @@
 package org.corelink.job.local;
 
+import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
+
 import java.util.List;
 import java.util.Optional;
 import org.corelink.gpu.Launcher.Kind;
@@ -19,7 +21,6 @@ final class LauncherResult {
     private static final long POLL_SECONDS = 2;
 
     private static final int SIGINT = 2;
-    private static final int SIGKILL = 9;
     private static final int SIGTERM = 15;
     private static final int OF_SHELL = 128;
 

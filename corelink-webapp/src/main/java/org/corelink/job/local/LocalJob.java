@@ -1,5 +1,7 @@
 package org.corelink.job.local;
 
+import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,7 +41,6 @@ final class LocalJob {
     private static final long FAILURE_DELAY_SECONDS = 15;
 
     private static final int MAX_EXITS = 64;
-    private static final int SIGKILL = 9;
 
     private final Launcher launcher;
     private final Function<RunningProcess, ProcessWatch> watches;

@@ -5,6 +5,8 @@ public sealed interface ExitReason {
     record Code(int code) implements ExitReason {}
 
     record Signal(int number) implements ExitReason {
+        public static final int SIGKILL = 9;
+
         /** {@code "SIGSEGV"}, or {@code "signal 24"} for one that doesn't indicate a crash. */
         public String name() {
             return switch (number) {

@@ -1,5 +1,7 @@
 package org.corelink.node.usage;
 
+import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,7 +14,6 @@ import org.corelink.node.machine.KernelLog;
  * @param endSeconds uptime of the node when it ended
  */
 public record FailedProcess(List<Integer> gpus, String user, String program, long endSeconds, ExitReason reason) {
-    private static final int SIGKILL = 9;
     private static final int SIGNAL_BITS = 0x7F;
     private static final int CODE_SHIFT = 8;
 
