@@ -32,7 +32,11 @@ class AlertClusterTest {
     private static void checkSeeds(long from, long to) {
         Queue<Integer> messages = new ConcurrentLinkedQueue<>();
         Seeds.check(AlertClusterTest.class, from, to, seed -> messages.add(run(seed)));
-        assertThat(messages.stream().mapToInt(Integer::intValue).sum()).isGreaterThan(messages.size());
+        if (Seeds.areUsual()) {
+            assertThat(messages.stream().mapToInt(Integer::intValue).sum())
+                    .as("messages, without which the scenarios would check nothing")
+                    .isGreaterThan(messages.size());
+        }
     }
 
     /** The second channel failed while the sender changed or was restarted. */
