@@ -49,6 +49,17 @@ class BusyNodeIT {
         jobs
         jobs --json
         jobs failed
+        jobs no-such-name
+        jobs model
+        jobs power --json
+        jobs memory
+        jobs gpu
+        jobs job
+        jobs energy
+        jobs hot
+        jobs free
+        jobs all
+        jobs out of memory
         models --json
         --models --json
         fits 8b --json

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.corelink.host.release.Shell;
 
 /** A host with GPUs of a stand-in driver, a console, and a network of its own. */
@@ -54,8 +55,15 @@ final class GpuHost implements AutoCloseable {
 
     /** Returns when the console answers commands. */
     void startConsole() throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(in(AssembledImage.serve(AssembledImage.FOLDER, 8_443)));
+        startConsole(List.of(), List.of());
+    }
+
+    /** The same behind a command such as {@code unshare}, and with more options. */
+    void startConsole(List<String> wrapper, List<String> options) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(in(wrapper));
+        builder.command().addAll(AssembledImage.serve(AssembledImage.FOLDER, 8_443));
         builder.command().addAll(List.of("--data", data().toString()));
+        builder.command().addAll(options);
         builder.environment().put("LD_LIBRARY_PATH", folder.toString());
         Path log = folder.resolve("console" + ++starts + ".log");
         console = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
@@ -70,11 +78,16 @@ final class GpuHost implements AutoCloseable {
 
     /** This process uses 4 GiB and 90% of each of these GPUs. The others are idle. */
     void setProcess(long pid, int... gpus) throws IOException {
+        setProcess(pid, List.of("util.gpu 90", "util.memory 40"), gpus);
+    }
+
+    /** The same with other metrics, as the stand-in driver names them. */
+    void setProcess(long pid, List<String> load, int... gpus) throws IOException {
         String machine = idleGpus;
         for (int gpu : gpus) {
             machine = machine.replaceAll("(?m)^" + gpu + "\\.(util.gpu|memory.used) 0\n", "")
-                    + "%1$d.util.gpu 90\n%1$d.util.memory 40\n%1$d.memory.used %3$d\n%1$d.process.0 %2$d C %3$d\n"
-                            .formatted(gpu, pid, 4L << 30);
+                    + load.stream().map(value -> gpu + "." + value + "\n").collect(Collectors.joining())
+                    + "%1$d.memory.used %3$d\n%1$d.process.0 %2$d C %3$d\n".formatted(gpu, pid, 4L << 30);
         }
         Files.move(
                 Files.writeString(folder.resolve("next"), machine),

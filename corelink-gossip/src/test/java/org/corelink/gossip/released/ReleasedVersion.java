@@ -26,7 +26,8 @@ public final class ReleasedVersion implements AutoCloseable {
         SECOND("d66828d3", "format", "format"),
         THIRD("ee3a351a", "format", "format"),
         FOURTH("bfe7d449", "format", "format"),
-        FIFTH("e696ff59", "format", "format");
+        FIFTH("e696ff59", "format", "format"),
+        SIXTH("a50f5de9", "format", "format");
 
         private final Path program;
 

@@ -63,6 +63,7 @@ class PackageUpgradeIT {
         former ee3a351a
         former bfe7d449
         former e696ff59
+        former a50f5de9
         program "$work/2/deb/DEBIAN/preinst" 'exit 1'
         dpkg-deb -Zgzip --build "$work/2/deb" "$work/preinst.deb"
         sed -i 's/^Package: .*/Package: other\\nBreaks: corelink/' "$work/2/deb/DEBIAN/control"
@@ -105,6 +106,8 @@ class PackageUpgradeIT {
         "bfe7d449, 3, No space left on device",
         "e696ff59, preinst, returned error exit status 1",
         "e696ff59, 3, No space left on device",
+        "a50f5de9, preinst, returned error exit status 1",
+        "a50f5de9, 3, No space left on device",
         "1, preinst, returned error exit status 1",
         "1, 3, No space left on device"
     })
