@@ -1,6 +1,7 @@
 package org.corelink.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.corelink.testing.Eventually.eventually;
 
 import java.io.IOException;
@@ -8,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.corelink.host.release.Shell;
@@ -124,6 +127,41 @@ class DetachedRunIT {
     }
 
     @Test
+    void runIsAllocatedWhileNoProcessUsesItsGpuAndHasItsEnd() throws Exception {
+        String id = submit(ANNA, "--for 8h sh -c 'echo $$ >pid; exec sleep 1000' 2>/dev/null");
+        eventually(() -> assertThat(as("0", "corelink jobs --json allocated"))
+                .contains(id, "\"state\":\"running\"", "\"gpusUnused\":true"));
+        Instant end = Instant.parse(field(id, "end"));
+        assertThat(end).isCloseTo(Instant.now().plus(8, ChronoUnit.HOURS), within(5, ChronoUnit.MINUTES));
+        assertThat(as("0", "corelink jobs running")).contains("1 running").doesNotContain("Ended");
+        assertThat(as("0", "corelink jobs not allocated")).doesNotContain("running");
+
+        try {
+            host.setProcess(
+                    Long.parseLong(
+                            Files.readString(folder.resolve(ANNA + "/pid")).strip()),
+                    0);
+            eventually(() -> assertThat(field(id, "gpusUnused")).isEqualTo("false"));
+            assertThat(as("0", "corelink jobs allocated")).startsWith("No jobs");
+            assertThat(field(id, "end")).isEqualTo(end.toString());
+        } finally {
+            host.setProcess(0);
+        }
+        eventually(() -> assertThat(field(id, "gpusUnused")).isEqualTo("true"));
+
+        as(ANNA, "corelink kill " + id);
+        eventually(() -> assertThat(Instant.parse(field(id, "end"))).isBefore(Instant.now()));
+        assertThat(as("0", "corelink jobs --json " + id)).doesNotContain("gpusUnused");
+        assertThat(as("0", "corelink jobs --json " + hold(ANNA))).doesNotContain("\"end\"");
+    }
+
+    @Test
+    void hintForASearchIsOnStandardError() throws Exception {
+        assertThat(as("0", "corelink jobs model 2>/dev/null")).isEqualTo("No jobs match this search.\n0");
+        assertThat(as("0", "corelink jobs model >/dev/null")).startsWith("corelink: \"model\" isn't a job state");
+    }
+
+    @Test
     void manyShortJobsAllGetTheirResults() throws Exception {
         assertThat(as(
                         ANNA,
@@ -149,6 +187,8 @@ class DetachedRunIT {
         logs 99999                             | 2   | has no job 99999
         kill                                   | 2   | Name the jobs
         kill ""                                | 2   | Name the jobs
+        kill --yes mine not idle               | 2   | isn't a job state
+        wait model                             | 2   | isn't a job state
         kill other/1                           | 1   | Without a CoreLink role
         """)
     void refusalHasItsReasonAndStartsNothing(String command, int code, String reason) throws Exception {

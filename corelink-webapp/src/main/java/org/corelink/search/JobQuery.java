@@ -1,8 +1,8 @@
 package org.corelink.search;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import org.corelink.cluster.ClusterView;
 import org.jspecify.annotations.Nullable;
@@ -36,19 +36,16 @@ public final class JobQuery {
         return List.copyOf(findings.conversions);
     }
 
-    /** The items whose job matches. A word for GPUs, such as {@code hot}, is refused unless a job has it in a name. */
-    public <T> List<T> select(List<T> items, Function<T, SearchedJob> job) {
-        findings.refusals.forEach((word, refusal) -> {
-            if (items.stream().map(job).noneMatch(JobQueryReader.text(word))) {
-                throw new IllegalArgumentException(refusal);
-            }
-        });
-        return items.stream()
-                .filter(item -> alternatives.isEmpty() || matches(job.apply(item)))
+    /** Advice, without final periods, for each word that means something else for GPUs, such as {@code hot}, and is in no job's name. */
+    public List<String> hints(List<? extends SearchedJob> jobs) {
+        return findings.hints.entrySet().stream()
+                .filter(hint -> jobs.stream().noneMatch(JobQueryReader.text(hint.getKey())))
+                .map(Map.Entry::getValue)
                 .toList();
     }
 
-    private boolean matches(SearchedJob job) {
-        return alternatives.stream().anyMatch(terms -> terms.stream().allMatch(term -> term.test(job)));
+    public boolean matches(SearchedJob job) {
+        return alternatives.isEmpty()
+                || alternatives.stream().anyMatch(terms -> terms.stream().allMatch(term -> term.test(job)));
     }
 }

@@ -74,8 +74,8 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
 
         final Set<String> conversions = new LinkedHashSet<>();
 
-        /** By the word that a job must have in a name. */
-        final Map<String, String> refusals = new LinkedHashMap<>();
+        /** By word. A hint applies unless a job has its word in a name. */
+        final Map<String, String> hints = new LinkedHashMap<>();
     }
 
     private final @Nullable Set<String> labels;
@@ -178,13 +178,13 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
                 .orElse(wordEnd);
         String words = whole(withoutPunctuation(text.substring(start, at)));
         if (word.equals("all")) {
-            findings.refusals.put(
+            findings.hints.put(
                     words, "To list all jobs, leave out the search. For older ones, use --all, or choose a period");
         } else if (phrase.isPresent()
                 || synonym.isPresent()
                 || Keyword.of(word).isPresent()
                 || ColumnNames.find(word).isPresent()) {
-            findings.refusals.put(
+            findings.hints.put(
                     words,
                     "\"" + words + "\" isn't a job state, and no job has it in its name. Try "
                             + String.join(", ", STATES)

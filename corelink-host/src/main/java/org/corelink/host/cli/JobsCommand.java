@@ -3,6 +3,7 @@ package org.corelink.host.cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.corelink.feature.job.JobList;
 import org.corelink.feature.job.JobListJson;
 import org.corelink.feature.job.JobPeriod;
 import org.corelink.feature.terminal.JobTable;
@@ -44,8 +45,11 @@ final class JobsCommand extends ClusterCommand {
             if (arguments.has(CommandSyntax.JSON)) {
                 terminal.print(new String(source.content(JobListJson.PATH, parameters), StandardCharsets.UTF_8));
             } else {
-                JobTable.lines(source.jobs(parameters), search, terminal.output())
-                        .forEach(terminal::print);
+                JobList list = source.jobs(parameters);
+                JobTable.lines(list, search, terminal.output()).forEach(terminal::print);
+                if (!list.hints().isEmpty()) {
+                    terminal.printError(JobTable.hints(list));
+                }
             }
         }
         return ExitCode.DONE;

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
+import org.corelink.feature.job.JobEntry.Allocation;
 import org.corelink.feature.job.JobEntry.Facts;
 import org.corelink.feature.job.JobEntry.Metrics;
 import org.corelink.feature.job.JobEntry.Place;
@@ -22,6 +23,8 @@ import org.corelink.feature.job.JobEntry.QueueSlot;
 import org.corelink.feature.job.JobEntry.State;
 import org.corelink.feature.reservation.NodeBookings;
 import org.corelink.gossip.NodeId;
+import org.corelink.gpu.Gpu;
+import org.corelink.gpu.GpuReading;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobState;
 import org.corelink.job.QueueOrder;
@@ -119,8 +122,42 @@ final class JobEntries {
                         job.shortId(),
                         waited == null ? null : (Long) waited.toSeconds(),
                         status.isResultUnknown(),
-                        job.isSuspended()),
+                        job.isSuspended(),
+                        isRunning ? allocation(job).orElse(null) : null),
                 status);
+    }
+
+    private Optional<Allocation> allocation(Job job) {
+        JobPart part = job.parts().getFirst();
+        NodeView node = nodes.get(part.node());
+        if (node == null || !node.isAlive() || !part.record().labels().starter().isRun()) {
+            return Optional.empty();
+        }
+        List<Integer> indexes =
+                part.record().gpus().stream().map(JobRecord.GpuUse::index).toList();
+        List<Allocation> matches = node.state().host().reservations().reservations().stream()
+                .filter(each -> each.scheduler() == Reservation.Scheduler.CORELINK
+                        && each.user().equals(job.user())
+                        && each.hasAny(indexes))
+                .map(held -> new Allocation(held.end(), isUnused(node, held)))
+                .distinct()
+                .toList();
+        // With MIG, a user's jobs can share a GPU, and nothing tells whose end is whose.
+        return matches.size() == 1 ? Optional.of(matches.getFirst()) : Optional.empty();
+    }
+
+    /** Null if no process is known on the reserved GPUs, but some couldn't be read. */
+    private static @Nullable Boolean isUnused(NodeView node, Reservation reservation) {
+        List<GpuReading> readings = node.state().gpus().stream()
+                .filter(gpu -> reservation.gpus().contains(gpu.index()))
+                .map(Gpu::reading)
+                .toList();
+        if (readings.stream().flatMap(GpuReading::jobs).findAny().isPresent()) {
+            return false;
+        }
+        boolean isKnown = readings.size() == reservation.gpus().size()
+                && readings.stream().allMatch(reading -> reading.processes() != null);
+        return isKnown ? Boolean.TRUE : null;
     }
 
     private boolean isAlive(JobGpu gpu) {
@@ -198,10 +235,7 @@ final class JobEntries {
                 && reservation.gpus().stream().anyMatch(gpu -> used.contains(new Job.GpuKey(node.id(), gpu)))) {
             return true;
         }
-        return reservation.job()
-                && node.state().gpus().stream()
-                        .filter(gpu -> reservation.gpus().contains(gpu.index()))
-                        .anyMatch(gpu -> gpu.reading().jobs().findAny().isPresent());
+        return reservation.job() && Boolean.FALSE.equals(isUnused(node, reservation));
     }
 
     private static JobEntry reserved(NodeView node, Reservation reservation, @Nullable Instant start) {

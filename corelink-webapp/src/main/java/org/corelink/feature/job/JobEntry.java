@@ -103,9 +103,29 @@ public record JobEntry(
      *
      * @param shortId such as {@code ws2/17}; empty for none
      * @param waitedSeconds for GPUs, until it started or ended; null if unknown, or while it is queued
+     * @param allocation null unless it is a running job of {@code corelink run} that holds its GPUs
      */
-    public record Facts(String shortId, @Nullable Long waitedSeconds, boolean isResultUnknown, boolean isSuspended) {
-        public static final Facts NONE = new Facts("", null, false, false);
+    public record Facts(
+            String shortId,
+            @Nullable Long waitedSeconds,
+            boolean isResultUnknown,
+            boolean isSuspended,
+            @Nullable Allocation allocation) {
+        public static final Facts NONE = new Facts("", null, false, false, null);
+    }
+
+    /**
+     * The hold that {@code corelink run} has on a job's GPUs.
+     *
+     * @param end from {@code --for} or {@code --until}; null without a limit
+     * @param isUnused whether no process is on the GPUs; null if their processes are unknown
+     */
+    public record Allocation(
+            @Nullable Instant end, @Nullable Boolean isUnused) {}
+
+    /** Whether {@code corelink run} holds GPUs for it that no process uses. */
+    public boolean isAllocatedRun() {
+        return facts.allocation != null && Boolean.TRUE.equals(facts.allocation.isUnused);
     }
 
     /** So many equal commands, starting at this position in the queue. */

@@ -23,14 +23,20 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unlisted nodes that may have more jobs
  * @param period in which its finished jobs ended
+ * @param hints about its search, without final periods: see {@link JobQuery#hints}
  */
-public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> unlisted, JobPeriod period) {
+public record JobList(
+        Instant time, List<JobEntry> entries, List<UnlistedNode> unlisted, JobPeriod period, List<String> hints) {
     /** Queues in their order, and everything else with the newest first. */
     private static final Comparator<JobEntry> ORDER = Comparator.comparing(
                     (JobEntry entry) -> entry.state().group())
             .thenComparingInt(entry -> entry.queue() == null ? 0 : entry.queue().position())
             .thenComparing(JobList::lastChange, Comparator.reverseOrder())
             .thenComparing(JobEntry::id);
+
+    public JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> unlisted, JobPeriod period) {
+        this(time, entries, unlisted, period, List.of());
+    }
 
     public static JobList of(JobTracker tracker, JobPeriod period, ClusterView view, Instant now) {
         if (period == JobPeriod.HOUR) {
@@ -72,19 +78,23 @@ public record JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> u
      */
     public JobList search(String search, @Nullable String reader, ClusterView view) {
         Map<NodeId, NodeView> nodes = view.byId();
-        List<JobEntry> found =
-                JobQuery.parse(search, view, reader).select(entries, entry -> new ListedJob(entry, nodes, time));
+        JobQuery query = JobQuery.parse(search, view, reader);
+        List<ListedJob> jobs =
+                entries.stream().map(entry -> new ListedJob(entry, nodes, time)).toList();
         return new JobList(
                 time,
-                found.stream()
+                jobs.stream()
+                        .filter(query::matches)
+                        .map(ListedJob::entry)
                         .sorted(Comparator.comparing(entry -> !entry.isOf(reader)))
                         .toList(),
                 unlisted,
-                period);
+                period,
+                query.hints(jobs));
     }
 
     public JobList filter(Predicate<JobEntry> filter) {
-        return new JobList(time, entries.stream().filter(filter).toList(), unlisted, period);
+        return new JobList(time, entries.stream().filter(filter).toList(), unlisted, period, hints);
     }
 
     /** The number of jobs or reservations that are {@linkplain State#isIn in a state}. Each queued command counts. */

@@ -2,10 +2,12 @@ package org.corelink.feature.job;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
+import org.corelink.feature.job.JobEntry.Allocation;
 import org.corelink.feature.job.JobEntry.Metrics;
 import org.corelink.feature.job.JobEntry.Place;
 import org.corelink.feature.job.JobEntry.QueueSlot;
@@ -40,7 +42,8 @@ public final class JobListJson {
                                     .text("directory", command.directory())
                                     .text("log", command.log()));
                 })
-                .objects("unlistedNodes", list.unlisted(), JobListJson::write));
+                .objects("unlistedNodes", list.unlisted(), JobListJson::write)
+                .texts("hints", list.hints()));
     }
 
     /** One job, on one line. */
@@ -49,6 +52,7 @@ public final class JobListJson {
     }
 
     private static void write(JsonFields json, JobEntry entry, ClusterView view) {
+        Allocation allocation = Objects.requireNonNullElse(entry.facts().allocation(), new Allocation(null, null));
         json.text("id", entry.id())
                 .text("state", entry.state().key())
                 .text("user", entry.user())
@@ -58,7 +62,7 @@ public final class JobListJson {
                 .number("gpuCount", entry.gpus())
                 .objects("nodes", entry.places(), JobListJson::write)
                 .text("start", entry.start())
-                .text("end", entry.end())
+                .text("end", entry.end() == null ? allocation.end() : entry.end())
                 .number("utilizationPercent", entry.metrics().utilizationPercent())
                 .number("gpuMemoryBytes", entry.metrics().gpuMemoryBytes())
                 .text("detail", entry.detail())
@@ -67,7 +71,7 @@ public final class JobListJson {
         if (entry.end() != null && entry.state().group() == State.FINISHED) {
             json.flag("resultKnown", !entry.facts().isResultUnknown());
         } else if (entry.state().isActive()) {
-            json.flag("suspended", entry.facts().isSuspended());
+            json.flag("suspended", entry.facts().isSuspended()).flag("gpusUnused", allocation.isUnused());
         }
         if (entry.queue() != null) {
             json.number("queuePosition", entry.queue().position())
@@ -117,17 +121,19 @@ public final class JobListJson {
                 json.list("unlistedNodes", JsonObject.class).stream()
                         .map(JobListJson::unlisted)
                         .toList(),
-                json.text("period").flatMap(JobPeriod::of).orElse(JobPeriod.HOUR));
+                json.text("period").flatMap(JobPeriod::of).orElse(JobPeriod.HOUR),
+                json.list("hints", String.class));
     }
 
     private static JobEntry entry(JsonObject json) {
         JsonObject resources = json.object("resources");
+        State state = Stream.of(State.values())
+                .filter(each -> each.key().equals(json.requiredText("state")))
+                .findFirst()
+                .orElse(State.UNKNOWN);
         return new JobEntry(
                 json.requiredText("id"),
-                Stream.of(State.values())
-                        .filter(state -> state.key().equals(json.requiredText("state")))
-                        .findFirst()
-                        .orElse(State.UNKNOWN),
+                state,
                 json.text("user").orElse(""),
                 Boolean.TRUE.equals(json.fields().get("userGuessed")),
                 json.text("name").orElse(""),
@@ -137,7 +143,11 @@ public final class JobListJson {
                         .toList(),
                 whole(json, "gpuCount").orElse(null),
                 json.text("start").map(JobListJson::instant).orElse(null),
-                json.text("end").map(JobListJson::instant).orElse(null),
+                // An active job's is that of its allocation.
+                json.text("end")
+                        .filter(_ -> !state.isActive())
+                        .map(JobListJson::instant)
+                        .orElse(null),
                 new Metrics(
                         whole(json, "utilizationPercent").orElse(null),
                         json.number("gpuMemoryBytes").orElse(null),
@@ -152,7 +162,8 @@ public final class JobListJson {
                         json.text("shortId").orElse(""),
                         json.number("waitedSeconds").orElse(null),
                         Boolean.FALSE.equals(json.fields().get("resultKnown")),
-                        json.flag("suspended")),
+                        json.flag("suspended"),
+                        null),
                 null);
     }
 

@@ -57,6 +57,7 @@ public class JobsPage {
     private final int layout;
     private final List<Row> rows;
     private String fault = "";
+    private String hint = "";
 
     @Inject
     public JobsPage(Console console, HttpServletRequest request) {
@@ -97,7 +98,9 @@ public class JobsPage {
 
     private JobList search() {
         try {
-            return all.search(parameter("q"), request.getRemoteUser(), view);
+            JobList matches = all.search(parameter("q"), request.getRemoteUser(), view);
+            hint = matches.hints().stream().map(text -> text + ".").collect(Collectors.joining(" "));
+            return matches;
         } catch (IllegalArgumentException e) {
             fault = e.getMessage().replaceFirst("(?<![.?])$", ".");
             return new JobList(all.time(), List.of(), all.unlisted(), period);
@@ -277,8 +280,9 @@ public class JobsPage {
         return order.text();
     }
 
+    /** Why the search is invalid, or may not mean what the reader expects. */
     public String getFault() {
-        return fault;
+        return fault.isEmpty() ? hint : fault;
     }
 
     public String getBoot() {

@@ -59,7 +59,8 @@ record ListedJob(JobEntry entry, Map<NodeId, NodeView> nodes, Instant now) imple
     public boolean isIn(String state) {
         return entry.state().key().equals(state)
                 || entry.state().group().key().equals(state)
-                || entry.stateText().equals(state);
+                || entry.stateText().equals(state)
+                || (entry.isAllocatedRun() && JobEntry.State.ALLOCATED.key().equals(state));
     }
 
     @Override

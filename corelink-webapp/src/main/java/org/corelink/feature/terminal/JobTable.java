@@ -65,6 +65,13 @@ public final class JobTable {
         return lines;
     }
 
+    /** The hints for its search as text for standard error; empty if there are none. */
+    public static String hints(JobList list) {
+        return list.hints().stream()
+                .map(hint -> StyledLine.printable(hint) + ".")
+                .collect(Collectors.joining(" "));
+    }
+
     private String nothing() {
         return list.unlisted().isEmpty()
                 ? "No jobs are running or queued, and no GPUs are reserved."

@@ -66,7 +66,7 @@ record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTerminal ter
                 text(found, search, !ids.isEmpty()),
                 isUnknownId
                         ? jobs.self().name() + " has no job " + search + ". IDs on other nodes look like ws2/17."
-                        : "");
+                        : arguments.has(CommandSyntax.JSON) ? "" : JobTable.hints(found));
     }
 
     private boolean isForPerson() {

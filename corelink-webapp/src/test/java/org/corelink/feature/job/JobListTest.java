@@ -75,18 +75,35 @@ class JobListTest {
                 "user>3",
                 "gpus:",
                 "temp>80",
-                "hot",
-                "-free",
-                "all",
-                "out of memory",
                 "lr=0.1",
                 "\"a:b",
-                "gres=gpu:2",
-                "util 80"
+                "gres=gpu:2"
             })
     void invalidSearchIsExplained(String search) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> SampleJobs.mixed().search(search, "ben", ClusterView.EMPTY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"hot", "power", "memory", "gpu", "job", "energy", "all", "out of memory", "util 80", "HOT?"})
+    void wordForGpusIsTextAndGetsAHint(String search) {
+        JobList found = SampleJobs.mixed().search(search, "ben", ClusterView.EMPTY);
+        assertThat(found.entries()).isEmpty();
+        assertThat(found.hints()).hasSize(1);
+        assertThat(JobListJson.read(JsonObject.read(JobListJson.write(found, ClusterView.EMPTY))))
+                .isEqualTo(found);
+    }
+
+    @Test
+    void hintOnlyAppliesToAWordThatNoJobHas() {
+        JobList named = SampleJobs.mixed().search("model", "ben", ClusterView.EMPTY);
+        assertThat(named.entries()).hasSize(1);
+        assertThat(named.hints()).isEmpty();
+
+        JobList negated = SampleJobs.mixed().search("-free", "ben", ClusterView.EMPTY);
+        assertThat(negated.entries()).hasSameSizeAs(SampleJobs.mixed().entries());
+        assertThat(negated.hints()).singleElement().asString().startsWith("\"free\" isn't a job state");
     }
 
     @ParameterizedTest
