@@ -15,6 +15,7 @@ final class FeatureUse {
             "job reservation",
             "nodes manager",
             "people manager",
+            "sleep reservation",
             "terminal alert",
             "terminal ending",
             "terminal event",

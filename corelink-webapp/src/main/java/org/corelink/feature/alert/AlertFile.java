@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the file of alerts. Each line is a channel, a rule, or a setting. */
 final class AlertFile {
+    /** Name of the file in the data folder. */
+    static final String FILE = "alerts";
+
     /** The first word of a line, which some people end with a colon or an equals sign. */
     private static final Pattern LINE = Pattern.compile("([^\\s:=]++) ?[:=]?(?: ?(.+))?");
 

@@ -45,9 +45,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Impure
 public final class AlertService implements AutoCloseable {
-    /** Name of the file in the data folder. */
-    public static final String FILE = "alerts";
-
     private static final Path TERMINALS = Path.of("/dev/pts");
     private static final String RECORDS = "alert-records";
     private static final System.Logger LOG = System.getLogger(AlertService.class.getName());
@@ -95,7 +92,7 @@ public final class AlertService implements AutoCloseable {
         sweeps = new RecentSweeps(runs);
         this.options = options;
         this.views = views;
-        file = new SettingsCopy(options.data().resolve(FILE));
+        file = new SettingsCopy(options.data().resolve(AlertFile.FILE));
         RecordFile records = new RecordFile(options.data().resolve(RECORDS));
         deliveries = new Deliveries(options.data());
         reports = new ReportSender(usage, deliveries);

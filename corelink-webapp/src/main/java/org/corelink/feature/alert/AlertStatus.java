@@ -60,7 +60,7 @@ public record AlertStatus(
         if (!sender.isEmpty()) {
             throw new IllegalArgumentException(
                     "Notifications are sent by " + sender + ". Make this change in the web UI of " + sender
-                            + ", or copy its \"" + AlertService.FILE + "\" file to this node first.");
+                            + ", or copy its \"" + AlertFile.FILE + "\" file to this node first.");
         }
     }
 

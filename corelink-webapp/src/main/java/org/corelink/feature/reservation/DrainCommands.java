@@ -44,12 +44,12 @@ import org.corelink.shared.PrintableText;
 
 /** Serves {@code corelink drain} and {@code undrain}, which start and end maintenance on a node. */
 @Impure
-record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog audit) {
+public record DrainCommands(LabelWatch labels, Supplier<ClusterView> view, AuditLog audit) {
 
     private static final Duration POLL = Duration.ofMillis(20);
     private static final int MAX_POLLS = 250;
 
-    List<LocalCommand> commands() {
+    public List<LocalCommand> commands() {
         return Stream.of(DRAIN, UNDRAIN)
                 .map(syntax ->
                         LocalCommand.forViewers(syntax, (request, arguments) -> run(syntax.verb(), request, arguments)))

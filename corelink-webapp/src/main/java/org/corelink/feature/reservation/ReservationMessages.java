@@ -8,8 +8,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
+import org.corelink.files.ShellWord;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.GpuProcess;
 import org.corelink.node.reservation.Reservation;
@@ -32,6 +34,15 @@ record ReservationMessages(
         Booking booking,
         Instant now,
         Function<Instant, String> time) {
+    /** Names a sleeping node with enough GPUs; empty if there is none. */
+    static String asleep(ClusterView view, int count, GpuSearch search) {
+        return view.nodes().stream()
+                .filter(node -> node.isAsleep() && search.possible(node) >= count)
+                .findFirst()
+                .map(node -> node.name() + " is sleeping. To wake it: corelink wake " + ShellWord.of(node.name()))
+                .orElse("");
+    }
+
     String of(ReservationAnswer answer) {
         ReservationRequest request = booking.request();
         return switch (answer) {

@@ -229,7 +229,7 @@ final class ReserveAction {
                             ? "Use " + NodeNames.option(node)
                             : NodeNames.needsEncryption(node, VERB, withoutNode())));
         }
-        String asleep = RunMessages.asleep(
+        String asleep = ReservationMessages.asleep(
                 view, count, new GpuSearch(picker.query(), request.caller().person(), () -> view));
         if (!asleep.isEmpty()) {
             return Optional.of(asleep);

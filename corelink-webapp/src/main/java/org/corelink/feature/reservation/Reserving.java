@@ -30,7 +30,6 @@ import org.corelink.local.LocalCommand;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
-import org.corelink.node.label.LabelWatch;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.simulation.SimulatedNodes;
 
@@ -132,14 +131,10 @@ public final class Reserving implements Feature {
         Stream<LocalCommand> reserving = service.map(running -> Stream.concat(
                         runCommands.stream(), new ReservationCommands(running.desk()).commands().stream()))
                 .orElseGet(() -> ReservationCommands.refusing(TURNED_OFF).stream());
-        DrainCommands drain =
-                new DrainCommands(console.get(LabelWatch.class), console::view, console.get(AuditLog.class));
         JobTracker tracker = console.get(JobTracker.class);
         Placement placement = new Placement(
                 console::view, filter -> tracker.records(Instant.now().minusSeconds(60), filter));
-        return Stream.of(reserving, drain.commands().stream(), Stream.of(placement.command()))
-                .flatMap(commands -> commands)
-                .toList();
+        return Stream.concat(reserving, Stream.of(placement.command())).toList();
     }
 
     @Override

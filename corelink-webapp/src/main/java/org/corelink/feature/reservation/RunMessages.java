@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.files.ShellWord;
 import org.corelink.gpu.Availability.Reason;
 import org.corelink.gpu.Gpu;
 import org.corelink.gpu.host.GpuVendor;
@@ -99,7 +98,7 @@ record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
                 .filter(node -> !node.self() && search.free(node) >= count)
                 .max(Comparator.comparingLong(search::free))
                 .map(node -> node.name() + " has " + search.free(node) + " free. " + howToUse(node, count))
-                .orElseGet(() -> asleep(view.get(), count, search));
+                .orElseGet(() -> ReservationMessages.asleep(view.get(), count, search));
     }
 
     /** Only a node that shares its records is known to take {@code --node}. */
@@ -107,15 +106,6 @@ record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
         return RecordHead.of(node).isPresent()
                 ? "To use them, add " + NodeNames.option(node)
                 : "For a shell with them: " + NodeNames.sshWithTerminal(node) + " corelink run -n " + count;
-    }
-
-    /** Names a sleeping node with enough GPUs; empty if there is none. */
-    static String asleep(ClusterView view, int count, GpuSearch search) {
-        return view.nodes().stream()
-                .filter(node -> node.isAsleep() && search.possible(node) >= count)
-                .findFirst()
-                .map(node -> node.name() + " is sleeping. To wake it: corelink wake " + ShellWord.of(node.name()))
-                .orElse("");
     }
 
     /** Why this node can never give these GPUs; empty if it can. */

@@ -11,19 +11,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.admin.AdminCommand;
 import org.corelink.api.Route;
+import org.corelink.auth.AuditLog;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.console.Console;
 import org.corelink.console.ConsoleGossip;
 import org.corelink.feature.Feature;
+import org.corelink.feature.reservation.DrainCommands;
 import org.corelink.files.FolderWatch;
+import org.corelink.local.LocalCommand;
 import org.corelink.node.HostReading;
+import org.corelink.node.label.LabelWatch;
 import org.corelink.node.machine.HardwareAddresses;
 import org.corelink.node.machine.WakeReading;
 import org.corelink.shared.Impure;
 
-/** Publishes how this node can be woken, and wakes others. */
+/** Publishes how this node can be woken, wakes others, and has the commands {@code drain} and {@code undrain}. */
 @Impure
 public final class Sleep implements Feature {
     private static final System.Logger LOG = System.getLogger(Sleep.class.getName());
@@ -60,6 +64,11 @@ public final class Sleep implements Feature {
     @Override
     public List<AdminCommand> commands() {
         return List.of(new WakeCommand(this).command());
+    }
+
+    @Override
+    public List<LocalCommand> localCommands() {
+        return new DrainCommands(console.get(LabelWatch.class), console::view, console.get(AuditLog.class)).commands();
     }
 
     @Override

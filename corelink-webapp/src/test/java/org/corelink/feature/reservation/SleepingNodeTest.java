@@ -40,6 +40,7 @@ class SleepingNodeTest {
                 node("ws3", MemberState.LEFT, false),
                 node("ws4", MemberState.LEFT, true),
                 node("ws5", MemberState.DOWN, true));
-        assertThat(RunMessages.asleep(view, count, search(search, view))).isEqualTo(expected);
+        assertThat(ReservationMessages.asleep(view, count, search(search, view)))
+                .isEqualTo(expected);
     }
 }
