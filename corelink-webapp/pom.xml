@@ -248,9 +248,9 @@
                   <includes>
                     <include>org/corelink/server/*.class</include>
                     <include>org/corelink/web/*.class</include>
-                    <include>org/corelink/feature/*/*Page.class</include>
-                    <include>org/corelink/feature/*/*Form.class</include>
-                    <include>org/corelink/feature/*/*Command.class</include>
+                    <include>org/corelink/**/*Page.class</include>
+                    <include>org/corelink/**/*Form.class</include>
+                    <include>org/corelink/job/kill/EndCommand.class</include>
                   </includes>
                 </fileSet>
               </fileSets>

@@ -39,7 +39,7 @@
       <var>fitText</var>
     </resource-bundle>
     <resource-bundle>
-      <base-name>org.corelink.feature.job.jobs</base-name>
+      <base-name>org.corelink.job.page.jobs</base-name>
       <var>jobText</var>
     </resource-bundle>
     <resource-bundle>

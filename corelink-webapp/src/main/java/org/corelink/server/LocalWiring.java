@@ -9,12 +9,12 @@ import org.corelink.console.Console;
 import org.corelink.console.Encryption;
 import org.corelink.feature.alert.AlertService;
 import org.corelink.feature.alert.OwnCertificate;
-import org.corelink.feature.ending.JobKiller;
 import org.corelink.feature.event.CardStore;
 import org.corelink.feature.terminal.ServerFacts;
 import org.corelink.feature.terminal.ServerFacts.Launch;
 import org.corelink.feature.terminal.TerminalFeature;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.kill.JobKiller;
 import org.corelink.local.LocalServer;
 import org.corelink.shared.Impure;
 

@@ -1,9 +1,9 @@
 package org.corelink.host.cli;
 
 import java.util.List;
-import org.corelink.feature.job.JobLookup;
-import org.corelink.feature.terminal.JobSyntax;
 import org.corelink.host.machine.Docker.DockerException;
+import org.corelink.job.command.JobLookup;
+import org.corelink.job.command.JobSyntax;
 import org.corelink.local.CommandSyntax;
 import org.corelink.local.LocalReply;
 

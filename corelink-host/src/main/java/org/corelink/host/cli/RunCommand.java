@@ -1,7 +1,7 @@
 package org.corelink.host.cli;
 
 import java.util.Set;
-import org.corelink.feature.reservation.ReservationSyntax;
+import org.corelink.job.reservation.ReservationSyntax;
 
 /** {@code corelink run}. The script {@code lib/run} does the work; this class has its help and explains unknown options. */
 final class RunCommand extends ClusterCommand {

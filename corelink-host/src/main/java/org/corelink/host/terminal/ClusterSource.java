@@ -2,8 +2,6 @@ package org.corelink.host.terminal;
 
 import java.io.IOException;
 import java.util.Map;
-import org.corelink.feature.job.JobList;
-import org.corelink.feature.job.JobListJson;
 import org.corelink.feature.terminal.Listing;
 import org.corelink.feature.terminal.StyledLine;
 import org.corelink.feature.terminal.TableColumns;
@@ -11,6 +9,8 @@ import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException.Cause;
 import org.corelink.host.terminal.ConsoleClient.LateResponseException;
 import org.corelink.host.terminal.ConsoleClient.Response;
+import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobListJson;
 import org.corelink.search.RowSelection;
 import org.corelink.shared.JsonObject;
 

@@ -1,8 +1,8 @@
 package org.corelink.feature.reservation;
 
-import static org.corelink.feature.reservation.ReservationSyntax.DRAIN;
-import static org.corelink.feature.reservation.ReservationSyntax.NODE;
-import static org.corelink.feature.reservation.ReservationSyntax.UNDRAIN;
+import static org.corelink.job.reservation.ReservationSyntax.DRAIN;
+import static org.corelink.job.reservation.ReservationSyntax.NODE;
+import static org.corelink.job.reservation.ReservationSyntax.UNDRAIN;
 import static org.corelink.local.CommandException.usage;
 import static org.corelink.local.CommandSyntax.JSON;
 
@@ -25,6 +25,9 @@ import org.corelink.files.ShellWord;
 import org.corelink.files.TypedDuration;
 import org.corelink.files.TypedEnd;
 import org.corelink.gpu.Availability.Reason;
+import org.corelink.job.reservation.GpuHolders;
+import org.corelink.job.reservation.NodeNames;
+import org.corelink.job.reservation.ReservationSyntax;
 import org.corelink.local.Caller;
 import org.corelink.local.ClientSteps;
 import org.corelink.local.CommandArguments;

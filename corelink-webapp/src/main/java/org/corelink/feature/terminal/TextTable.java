@@ -144,7 +144,7 @@ public record TextTable(OptionalInt width, boolean color) {
     }
 
     /** Breaks a text at spaces. */
-    static List<String> wrap(String text, int room) {
+    public static List<String> wrap(String text, int room) {
         List<String> lines = new ArrayList<>();
         for (String word :
                 text.isEmpty() ? new String[0] : StyledLine.printable(text).split(" ", -1)) {

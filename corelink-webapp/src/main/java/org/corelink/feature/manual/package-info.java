@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.feature.manual;
+
+import org.jspecify.annotations.NullMarked;

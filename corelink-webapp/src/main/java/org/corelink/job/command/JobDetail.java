@@ -1,0 +1,117 @@
+package org.corelink.job.command;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.corelink.cluster.Quantity;
+import org.corelink.feature.terminal.CellText;
+import org.corelink.feature.terminal.StyledLine;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.JobSummary;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.list.JobEntry;
+import org.corelink.local.TerminalTime;
+import org.jspecify.annotations.Nullable;
+
+/** The output of {@code corelink jobs ID}. */
+final class JobDetail {
+    private static final int LABEL_WIDTH = 11;
+
+    private final List<String> lines = new ArrayList<>();
+
+    private JobDetail() {}
+
+    /** {@code "ws2/17 (train.py) failed: exit code 1"}. */
+    static String outcome(JobEntry entry) {
+        String result = Objects.requireNonNull(entry.status()).resultText();
+        return StyledLine.printable(entry.facts().shortId() + " (" + entry.name() + ") " + entry.stateText()
+                + (result.isEmpty() ? "" : ": " + (entry.facts().isResultUnknown() ? "result unknown" : result)));
+    }
+
+    /** {@code command} is empty if the reader may not see it. */
+    static List<String> lines(JobEntry entry, Optional<JobCommand> command, TerminalTime time) {
+        JobStatus status = Objects.requireNonNull(entry.status());
+        Job job = status.job();
+        JobDetail detail = new JobDetail();
+        detail.lines.add(outcome(entry));
+        detail.add("User", entry.user() + (entry.isUserGuessed() ? " (a guess)" : ""));
+        detail.add("Slurm job", job.jobId());
+        detail.add(
+                "GPUs",
+                !job.hasStarted()
+                        ? job.gpuCount() + " on " + entry.placeText()
+                        : entry.places().stream()
+                                .map(place -> place.host() + ":" + place.gpuList())
+                                .collect(Collectors.joining(" ")));
+        detail.add(
+                "Submitted",
+                job.wasQueued() ? time.format(job.submitted()) + after(", waited ", status.waited(time.now())) : "");
+        detail.add(
+                "Started",
+                job.hasStarted()
+                        ? time.format(job.start())
+                                + after(
+                                        status.state().isOver() ? ", ran for " : ", running for ",
+                                        entry.runtime(time.now()))
+                        : "");
+        detail.add("Ended", entry.end() == null ? "" : time.format(entry.end()));
+        detail.add("Diagnosis", status.state().isOver() ? diagnosis(status) : entry.detail());
+        detail.add("Usage", usage(entry, job.summary()));
+        detail.add(
+                "PIDs",
+                job.parts().stream()
+                        .filter(part -> !job.pids(part.node()).isEmpty())
+                        .map(part -> (job.parts().size() > 1 ? part.host() + ": " : "")
+                                + job.pids(part.node()).stream()
+                                        .map(String::valueOf)
+                                        .collect(Collectors.joining(" ")))
+                        .distinct()
+                        .collect(Collectors.joining(", ")));
+        command.ifPresent(known -> {
+            detail.add("Command", known.line());
+            detail.add("Directory", known.directory());
+            detail.add("Log", known.log());
+        });
+        return detail.lines;
+    }
+
+    private static String after(String words, @Nullable Duration time) {
+        return time == null ? "" : words + CellText.duration(time.toSeconds());
+    }
+
+    /** The result is in the first line, so this only adds which worker failed first. */
+    private static String diagnosis(JobStatus status) {
+        return status.workerExits().stream()
+                .findFirst()
+                .filter(_ -> status.job().gpuCount() > 1)
+                .map(first -> "First failure: " + first.evidence() + " (" + first.place() + ").")
+                .orElse("");
+    }
+
+    private static String usage(JobEntry entry, JobSummary summary) {
+        List<String> parts = new ArrayList<>();
+        Optional.ofNullable(entry.metrics().utilizationPercent())
+                .ifPresent(percent -> parts.add(percent + "% utilization"));
+        Optional.ofNullable(entry.metrics().gpuMemoryBytes())
+                .ifPresent(bytes -> parts.add(Quantity.gib(bytes >> 20) + " GB GPU memory"));
+        Optional.ofNullable(summary.utilizationPercent())
+                .ifPresent(percent -> parts.add(Math.round(percent) + "% mean utilization"));
+        Optional.ofNullable(summary.peakGpuMemoryMiB())
+                .ifPresent(mib -> parts.add(Quantity.gib(mib) + " GB peak GPU memory"));
+        Optional.ofNullable(summary.peakRamMiB()).ifPresent(mib -> parts.add(Quantity.gib(mib) + " GB peak RAM"));
+        Optional.ofNullable(summary.throttledSeconds())
+                .filter(seconds -> seconds > 0)
+                .ifPresent(seconds -> parts.add("throttled for " + CellText.duration(seconds)));
+        return String.join(", ", parts);
+    }
+
+    private void add(String label, String text) {
+        if (!text.isEmpty()) {
+            lines.add(label + " ".repeat(LABEL_WIDTH - label.length()) + StyledLine.printable(text));
+        }
+    }
+}

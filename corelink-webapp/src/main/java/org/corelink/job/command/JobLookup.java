@@ -1,0 +1,260 @@
+package org.corelink.job.command;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.cluster.NodeView;
+import org.corelink.gossip.NodeId;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.cluster.JobPart;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.list.JobEntry;
+import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobPeriod;
+import org.corelink.job.reservation.NodeNames;
+import org.corelink.local.Caller;
+import org.corelink.local.CommandException;
+import org.corelink.shared.Impure;
+
+/** Finds the jobs that the caller of a local command names. */
+@Impure
+public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Instant now) {
+    private static final Pattern ID = Pattern.compile("(?:([^/\\s,]++)/)?([0-9]{1,18})");
+
+    /** Also finds a job that was submitted just now. */
+    public static JobLookup of(JobTracker tracker, ClusterView view, Caller caller) {
+        Instant now = Instant.now();
+        tracker.refresh(view, new Moment(now, System.nanoTime()));
+        return new JobLookup(tracker, view, caller, now);
+    }
+
+    /** Whether there are words, and all are IDs such as {@code 17} and {@code ws2/17}. */
+    public static boolean areIds(List<String> words) {
+        return !split(words).isEmpty()
+                && split(words).stream().allMatch(word -> ID.matcher(word).matches());
+    }
+
+    /** {@code "$(cat ids)"} is one word with several lines. */
+    private static List<String> split(List<String> words) {
+        return words.stream()
+                .flatMap(word -> Stream.of(word.split("[,\\s]", -1)))
+                .filter(word -> !word.isEmpty())
+                .toList();
+    }
+
+    public NodeView self() throws CommandException {
+        return view.self()
+                .orElseThrow(() -> new CommandException(
+                        CommandException.UNAVAILABLE, "CoreLink is still starting. Try again in a few seconds."));
+    }
+
+    /** Reads words that {@link #areIds}. Refuses an unknown node, an unknown job of this node, and a number that means two jobs. */
+    public List<JobId> resolve(List<String> words) throws CommandException {
+        List<JobId> ids = new ArrayList<>();
+        List<JobPart> slurm = tracker.records(
+                now.minus(JobTracker.RECENT),
+                part -> !part.record().labels().slurmJob().isEmpty());
+        Set<JobId> own = ownIds();
+        for (String word : split(words)) {
+            List<JobId> meanings = meanings(word, own, slurm);
+            if (meanings.size() > 1) {
+                throw CommandException.usage(word + " is both job " + name(meanings.getFirst()) + " and Slurm's job "
+                        + word + ", which is " + name(meanings.get(1)) + ". Use one of these IDs.");
+            }
+            if (meanings.isEmpty()) {
+                int slash = word.indexOf('/');
+                throw unknown(slash < 0 ? self() : node(word.substring(0, slash)), word.substring(slash + 1));
+            }
+            ids.add(meanings.getFirst());
+        }
+        return ids.stream().distinct().toList();
+    }
+
+    /** The jobs that an ID can mean. Another node may not have such a job. */
+    public List<JobId> meanings(String word) throws CommandException {
+        return meanings(
+                word,
+                ownIds(),
+                tracker.records(
+                        now.minus(JobTracker.RECENT),
+                        part -> part.record().labels().slurmJob().equals(word)));
+    }
+
+    private Set<JobId> ownIds() throws CommandException {
+        NodeId self = self().id();
+        return tracker.records(Instant.MIN, part -> part.node().equals(self)).stream()
+                .map(JobId::of)
+                .collect(Collectors.toSet());
+    }
+
+    private List<JobId> meanings(String word, Set<JobId> own, List<JobPart> slurm) throws CommandException {
+        Matcher parts = ID.matcher(word);
+        if (!parts.matches()) {
+            return List.of();
+        }
+        NodeView node = parts.group(1) == null ? self() : node(parts.group(1));
+        JobId id = new JobId(node.id(), Long.parseLong(parts.group(2)));
+        List<JobId> ofSlurm = slurm.stream()
+                .filter(part -> caller.mayView()
+                        && part.record().number() > 0
+                        && part.record().labels().slurmJob().equals(word))
+                .map(JobId::of)
+                .toList();
+        return Stream.concat(
+                        Stream.of(id).filter(_ -> id.number() > 0 && (!node.self() || own.contains(id))),
+                        ofSlurm.stream().limit(ofSlurm.contains(id) ? 0 : 1))
+                .toList();
+    }
+
+    /** An account without a role can run jobs, but not see the cluster. */
+    private NodeView node(String name) throws CommandException {
+        if (caller.mayView()) {
+            return NodeNames.find(view, name);
+        }
+        if (!name.equalsIgnoreCase(self().name()) && !name.equals(self().id().value())) {
+            throw new CommandException(
+                    CommandException.FAILED,
+                    "Without a CoreLink role, you can only use your jobs on " + self().name()
+                            + ". Run the command on the job's node.");
+        }
+        return self();
+    }
+
+    /** Reads arguments from {@link JobId#arguments}, also while their nodes are unknown. */
+    public static List<JobId> read(List<String> words) throws CommandException {
+        if (!areIds(words) || !split(words).stream().allMatch(word -> word.contains("/"))) {
+            throw CommandException.usage("Expected job IDs with their nodes.");
+        }
+        return split(words).stream()
+                .map(word -> word.split("/", 2))
+                .map(parts -> new JobId(new NodeId(parts[0]), Long.parseLong(parts[1])))
+                .toList();
+    }
+
+    /** An SSH alias can lead to another node than the one with that name. */
+    public void requireOwnNode(List<JobId> ids) throws CommandException {
+        for (JobId id : ids) {
+            if (!isHere(id)) {
+                throw new CommandException(
+                        CommandException.FAILED,
+                        "SSH has connected to " + self().name()
+                                + " instead of the job's node. Check your SSH configuration.");
+            }
+        }
+    }
+
+    public boolean isHere(JobId id) {
+        return view.node(id.node()).filter(NodeView::self).isPresent();
+    }
+
+    /** {@code "ws2/17"}. */
+    public String name(JobId id) {
+        return view.node(id.node()).map(NodeView::name).orElse(id.node().value()) + "/" + id.number();
+    }
+
+    /** The records that this node has of these jobs. Those of earlier releases all have the number 0, so no ID means them. */
+    public Map<JobId, JobRecord> records(Collection<JobId> ids) {
+        Set<JobId> wanted = Set.copyOf(ids);
+        return tracker
+                .records(Instant.MIN, part -> part.record().number() > 0 && wanted.contains(JobId.of(part)))
+                .stream()
+                .collect(Collectors.toMap(JobId::of, JobPart::record));
+    }
+
+    /** The record of a job of this node. */
+    public JobRecord require(JobId id) throws CommandException {
+        return require(List.of(id)).getFirst();
+    }
+
+    /** The same for several, in their order. */
+    public List<JobRecord> require(List<JobId> ids) throws CommandException {
+        Map<JobId, JobRecord> records = records(ids);
+        for (JobId id : ids) {
+            if (!records.containsKey(id)) {
+                throw unknown(self(), id.number());
+            }
+        }
+        return ids.stream().map(id -> Objects.requireNonNull(records.get(id))).toList();
+    }
+
+    private static CommandException unknown(NodeView node, Object number) {
+        return CommandException.usage(node.name() + " has no job " + number
+                + ". To list your jobs and their nodes: corelink jobs --all mine");
+    }
+
+    /** The recent list, with these jobs however old they are. */
+    public JobList listWith(Collection<JobId> ids) {
+        Set<JobId> wanted = Set.copyOf(ids);
+        List<JobStatus> jobs = tracker.all(JobPeriod.ALL.length(), part -> wanted.contains(JobId.of(part)));
+        boolean hasOld = jobs.stream()
+                .anyMatch(job -> job.result() != null
+                        && job.result()
+                                .noticed()
+                                .isBefore(now.minus(JobTracker.RECENT).minusSeconds(60)));
+        return JobList.of(tracker, jobs, hasOld ? JobPeriod.ALL : JobPeriod.HOUR, view, now);
+    }
+
+    /** The rows of a list by the IDs of their parts. */
+    public static Map<JobId, JobEntry> byId(JobList list) {
+        Map<JobId, JobEntry> entries = new HashMap<>();
+        list.entries().forEach(entry -> ids(entry).forEach(id -> entries.put(id, entry)));
+        return entries;
+    }
+
+    /** One for each of its nodes. Reservations and the jobs of earlier releases have none. */
+    public static List<JobId> ids(JobEntry entry) {
+        return Stream.ofNullable(entry.status())
+                .flatMap(status -> status.job().parts().stream())
+                .map(JobId::of)
+                .filter(id -> id.number() > 0)
+                .toList();
+    }
+
+    /** The queued and running jobs that match a search. A word that has a hint is refused, because {@code -idle} would select every job. */
+    public JobList search(List<String> words) throws CommandException {
+        JobList found;
+        try {
+            found = JobList.of(tracker, JobPeriod.HOUR, view, now)
+                    .search(String.join(" ", words), caller.person(), view);
+        } catch (IllegalArgumentException e) {
+            throw CommandException.usage(String.valueOf(e.getMessage()));
+        }
+        if (!found.hints().isEmpty()) {
+            throw CommandException.usage(found.hints().getFirst());
+        }
+        return found.filter(entry ->
+                        entry.status() != null && !entry.status().state().isOver())
+                .filter(entry -> caller.mayView()
+                        || (entry.isOf(caller.user()) && ids(entry).stream().anyMatch(this::isHere)));
+    }
+
+    public boolean isCallers(JobRecord record) {
+        return caller.isRoot()
+                || (record.labels().user().equals(caller.user())
+                        && !record.labels().isUserGuessed());
+    }
+
+    /** Its command, directory and log, if the caller may see them. */
+    public Optional<JobCommand> command(JobEntry entry) {
+        return Stream.ofNullable(entry.status())
+                .flatMap(status -> status.job().parts().stream())
+                .map(JobPart::record)
+                .filter(this::isCallers)
+                .flatMap(record -> Stream.ofNullable(record.command()))
+                .findFirst();
+    }
+}

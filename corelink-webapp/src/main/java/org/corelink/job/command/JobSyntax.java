@@ -1,0 +1,65 @@
+package org.corelink.job.command;
+
+import static org.corelink.local.CommandSyntax.FORWARDED;
+import static org.corelink.local.CommandSyntax.JSON;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.corelink.local.ClientSteps;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandSyntax;
+import org.corelink.local.CommandSyntax.Operands;
+import org.corelink.local.CommandSyntax.Option;
+
+/** The commands that act on jobs. */
+public final class JobSyntax {
+    public static final Option FOLLOW =
+            new Option(List.of("-f", "--follow"), CommandSyntax.Arity.NONE, "", "Keep printing until the job ends.");
+    static final Option TAIL = Option.value("--tail", "N", "Start with the job's last N lines.");
+    static final Option YES = new Option(
+            List.of("-y", "--yes"),
+            CommandSyntax.Arity.NONE,
+            "",
+            "Don't ask before killing the jobs that a search finds.");
+    static final Option FORCE = Option.flag("--force", "Send SIGKILL instead of SIGTERM. The job can't save its work.");
+
+    public static final CommandSyntax LOGS = new CommandSyntax(
+            "logs",
+            "Print a job's log, or without an ID the container's",
+            "Only jobs of corelink run -d have a log. Logs on other nodes are read over SSH. --json prints the log's"
+                    + " path.",
+            new Operands("ID", false, "A job, such as 17 or ws2/17."),
+            List.of(FOLLOW, TAIL, JSON, FORWARDED),
+            List.of("corelink logs 17", "corelink logs -f --tail 20 ws2/17"));
+
+    public static final CommandSyntax WAIT = new CommandSyntax(
+            "wait",
+            "Wait for jobs to end, and print their results",
+            "Exits with 0 if all jobs succeeded, and otherwise with the code of the first one that didn't. A signal"
+                    + " counts as 128 plus its number, and a job without a code of its own as 125. --json prints a line"
+                    + " for each job.",
+            new Operands("ID|SEARCH", true, "Jobs such as 17 and ws2/17, or a search for queued and running jobs."),
+            List.of(JSON, FORWARDED, ClientSteps.SINCE),
+            List.of("corelink wait 17 ws2/18", "corelink wait mine"));
+
+    public static final CommandSyntax KILL = new CommandSyntax(
+            "kill",
+            "Kill running jobs, and cancel queued ones",
+            "Sends SIGTERM to all of a job's processes, and waits up to 10 seconds for them to exit. Admins can also"
+                    + " kill other users' jobs. Other nodes are reached over SSH. --json prints a line for each job."
+                    + " cancel is the same command.",
+            new Operands(
+                    "ID|SEARCH",
+                    true,
+                    "Jobs such as 17 and ws2/17, or a search. A search lists its matches and asks first."),
+            List.of(FORCE, YES, JSON, FORWARDED, ClientSteps.SINCE),
+            List.of("corelink kill 17", "corelink kill mine queued"));
+
+    private JobSyntax() {}
+
+    /** The flags to pass on to another call, followed by the jobs. */
+    static List<String> arguments(CommandArguments given, List<Option> flags, List<JobId> ids) {
+        return Stream.concat(flags.stream().filter(given::has).map(Option::name), JobId.arguments(ids).stream())
+                .toList();
+    }
+}

@@ -1,0 +1,187 @@
+package org.corelink.job.command;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.corelink.cluster.NodeView;
+import org.corelink.cluster.Quantity;
+import org.corelink.feature.terminal.TerminalSyntax;
+import org.corelink.feature.terminal.TextTable;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
+import org.corelink.job.cluster.JobPart;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.list.JobEntry;
+import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobListJson;
+import org.corelink.job.list.JobPeriod;
+import org.corelink.job.reservation.NodeNames;
+import org.corelink.local.ClientSteps;
+import org.corelink.local.ClientTerminal;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
+import org.corelink.local.CommandSyntax;
+import org.corelink.local.LocalReply;
+import org.corelink.local.TerminalTime;
+import org.corelink.shared.Impure;
+
+/** One call of {@code corelink jobs}. */
+@Impure
+public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTerminal terminal) {
+    /** The short list has so many of the caller's results, and of each user's queued jobs. */
+    private static final int SHORT_ROWS = 10;
+
+    public LocalReply run() throws CommandException {
+        String search = TerminalSyntax.search(arguments);
+        List<JobId> ids = ids(search);
+        if (ids.size() == 1 && (isForPerson() || search.contains("/"))) {
+            return one(ids.getFirst());
+        }
+        if (isForPerson() && search.isEmpty() && !arguments.has(TerminalSyntax.ALL)) {
+            return shortList();
+        }
+        JobPeriod period =
+                arguments.has(TerminalSyntax.ALL) ? JobPeriod.ALL : isForPerson() ? JobPeriod.DAY : JobPeriod.HOUR;
+        JobList all = ids.isEmpty() || period == JobPeriod.ALL
+                ? JobList.of(jobs.tracker(), period, jobs.view(), jobs.now())
+                : jobs.listWith(ids);
+        JobList found;
+        try {
+            found = all.search(search, jobs.caller().person(), jobs.view());
+        } catch (IllegalArgumentException e) {
+            throw CommandException.usage(String.valueOf(e.getMessage()));
+        }
+        boolean isUnknownId = found.entries().isEmpty() && search.matches("[0-9]{1,18}");
+        return new LocalReply(
+                0,
+                text(found, search, !ids.isEmpty()),
+                isUnknownId
+                        ? jobs.self().name() + " has no job " + search + ". IDs on other nodes look like ws2/17."
+                        : arguments.has(CommandSyntax.JSON) ? "" : JobTable.hints(found));
+    }
+
+    private boolean isForPerson() {
+        return terminal.columns().isPresent() && !arguments.has(CommandSyntax.JSON);
+    }
+
+    /** What the search means as an ID. A pod's name can look like one. */
+    private List<JobId> ids(String search) throws CommandException {
+        if (arguments.has(CommandSyntax.FORWARDED)) {
+            List<JobId> ids = JobLookup.read(arguments.words());
+            jobs.requireOwnNode(ids);
+            return ids;
+        }
+        if (!JobLookup.areIds(List.of(search))) {
+            return List.of();
+        }
+        List<JobId> ids;
+        try {
+            ids = jobs.meanings(search);
+        } catch (CommandException e) {
+            if (jobs.tracker().all().stream()
+                    .anyMatch(status -> status.job().user().contains(search))) {
+                return List.of();
+            }
+            throw e;
+        }
+        return ids.isEmpty() && search.matches("[^,\\s]*/[0-9]*") ? jobs.resolve(List.of(search)) : ids;
+    }
+
+    private String text(JobList list, String search, boolean showsCommands) {
+        return arguments.has(CommandSyntax.JSON)
+                ? new String(
+                        JobListJson.write(
+                                list, jobs.view(), entry -> jobs.command(entry).filter(_ -> showsCommands)),
+                        StandardCharsets.UTF_8)
+                : String.join("\n", JobTable.lines(list, search, terminal));
+    }
+
+    /** Only the job's node knows its command and log. A script gets this node's copy, which needs no SSH. */
+    private LocalReply one(JobId id) throws CommandException {
+        JobList list =
+                jobs.listWith(List.of(id)).filter(entry -> JobLookup.ids(entry).contains(id));
+        List<String> known = list.entries().stream()
+                .findFirst()
+                .map(entry -> isForPerson()
+                        ? JobDetail.lines(entry, jobs.command(entry), new TerminalTime(jobs.now(), terminal.zone()))
+                        : text(list, "", true).lines().toList())
+                .orElse(List.of());
+        NodeView node = NodeNames.find(jobs.view(), id.node().value());
+        if (node.self() && known.isEmpty()) {
+            var _ = jobs.require(id);
+            throw new CommandException(
+                    CommandException.FAILED,
+                    jobs.name(id)
+                            + " isn't listed yet. CoreLink is still starting, or the job is Slurm's and hasn't used"
+                            + " its GPUs.");
+        }
+        boolean isOthers = list.entries().stream()
+                .anyMatch(entry ->
+                        !entry.isOf(jobs.caller().user()) && !jobs.caller().isRoot());
+        if (!known.isEmpty() && (node.self() || !node.isAlive() || !isForPerson() || isOthers)) {
+            return LocalReply.ok(String.join("\n", known));
+        }
+        return new ClientSteps()
+                .forward(
+                        node,
+                        TerminalSyntax.JOBS.verb(),
+                        JobSyntax.arguments(arguments, List.of(CommandSyntax.JSON), List.of(id)))
+                .orPrint(known)
+                .reply();
+    }
+
+    /** Active jobs, and the caller's results of a day with the failures first. */
+    private LocalReply shortList() {
+        String user = jobs.caller().person();
+        List<JobPart> results = jobs.tracker()
+                .records(
+                        jobs.now().minus(JobPeriod.DAY.length()),
+                        part -> part.record().isOver()
+                                && part.record().labels().user().equals(user));
+        Map<Boolean, List<JobPart>> failed = results.stream()
+                .collect(Collectors.partitioningBy(part -> result(part).state() == JobState.FAILED));
+        Set<JobRecord> shown = Collections.newSetFromMap(new IdentityHashMap<>());
+        for (List<JobPart> some : failed.values()) {
+            some.stream()
+                    .sorted(Comparator.comparing(part -> result(part).time(), Comparator.reverseOrder()))
+                    .limit(SHORT_ROWS)
+                    .forEach(part -> shown.add(part.record()));
+        }
+        List<JobStatus> listed =
+                jobs.tracker().all(JobPeriod.DAY.length(), part -> shown.contains(part.record())).stream()
+                        .filter(status -> !status.state().isOver()
+                                || status.job().parts().stream().anyMatch(part -> shown.contains(part.record())))
+                        .toList();
+        JobList list = JobList.of(jobs.tracker(), listed, JobPeriod.DAY, jobs.view(), jobs.now())
+                .search("", user, jobs.view());
+        Map<String, Integer> queued = new HashMap<>();
+        JobList rows = list.filter(
+                entry -> entry.queue() == null || queued.merge(entry.user(), 1, Integer::sum) <= SHORT_ROWS);
+        List<String> counts = new ArrayList<>(
+                JobTable.counts(list.filter(entry -> entry.state().group() != JobEntry.State.FINISHED)));
+        if (!results.isEmpty()) {
+            counts.add(Quantity.count(results.size()) + " of yours ended in the last 24 hours, "
+                    + Quantity.count(Objects.requireNonNull(failed.get(true)).size()) + " failed");
+        }
+        List<String> lines = new ArrayList<>(JobTable.lines(rows, "", counts, terminal));
+        if (rows.entries().size() < list.entries().size() || shown.size() < results.size()) {
+            lines.addAll(TextTable.wrap(
+                    "For the rest, add a search such as mine, queued or failed, or --all.",
+                    terminal.columns().orElseThrow()));
+        }
+        return LocalReply.ok(String.join("\n", lines));
+    }
+
+    private static JobResult result(JobPart part) {
+        return Objects.requireNonNull(part.record().result());
+    }
+}

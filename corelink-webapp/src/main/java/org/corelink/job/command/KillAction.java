@@ -1,0 +1,179 @@
+package org.corelink.job.command;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.feature.terminal.StyledLine;
+import org.corelink.files.ShellWord;
+import org.corelink.gossip.NodeId;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.kill.JobKiller;
+import org.corelink.job.list.JobEntry;
+import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobListJson;
+import org.corelink.job.reservation.NodeNames;
+import org.corelink.local.ClientSteps;
+import org.corelink.local.ClientTerminal;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
+import org.corelink.local.CommandSyntax;
+import org.corelink.local.LocalReply;
+import org.corelink.shared.Impure;
+
+/** One call of {@code corelink kill}. */
+@Impure
+public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments arguments, ClientTerminal terminal) {
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
+
+    public LocalReply run() throws CommandException, InterruptedException {
+        List<String> words = arguments.words();
+        Optional<Instant> since = ClientSteps.since(arguments);
+        if (since.isPresent()) {
+            return report(JobLookup.read(words), since.get());
+        }
+        if (arguments.has(CommandSyntax.FORWARDED)) {
+            List<JobId> ids = JobLookup.read(words);
+            jobs.requireOwnNode(ids);
+            return kill(ids);
+        }
+        if (String.join("", words).isBlank()) {
+            throw CommandException.usage("Name the jobs to kill, such as 17, ws2/17 or mine queued.");
+        }
+        return JobLookup.areIds(words) ? kill(jobs.resolve(words)) : search(words);
+    }
+
+    private LocalReply search(List<String> words) throws CommandException, InterruptedException {
+        JobList matches = jobs.search(words);
+        JobList found = matches.filter(entry -> !JobLookup.ids(entry).isEmpty()
+                && (jobs.caller().isAdmin() || entry.isOf(jobs.caller().person())));
+        int count = found.entries().size();
+        if (count == 0) {
+            throw new CommandException(
+                    CommandException.FAILED,
+                    matches.entries().isEmpty()
+                            ? "No queued or running job matches this search."
+                            : "The matching jobs belong to other users, or run on nodes of an earlier release. Nothing"
+                                    + " was killed.");
+        }
+        List<JobId> ids = found.entries().stream()
+                .map(entry -> JobLookup.ids(entry).getFirst())
+                .toList();
+        ClientSteps steps = new ClientSteps();
+        if (count < matches.entries().size()) {
+            steps.warn("Skipping the matching jobs of other users, and those on nodes of an earlier release: "
+                    + (matches.entries().size() - count));
+        }
+        if (arguments.has(JobSyntax.YES)) {
+            JobTable.notes(found).forEach(steps::warn);
+        } else if (arguments.has(CommandSyntax.JSON)) {
+            throw CommandException.usage("With --json, a search needs --yes. Nothing was killed.");
+        } else {
+            steps.print(JobTable.lines(found, String.join(" ", words), terminal))
+                    .confirm(count == 1 ? "Kill this job?" : "Kill these " + count + " jobs?");
+        }
+        return steps.next(JobSyntax.arguments(arguments, List.of(JobSyntax.FORCE, CommandSyntax.JSON), ids))
+                .reply();
+    }
+
+    private LocalReply kill(List<JobId> named) throws CommandException, InterruptedException {
+        var _ = jobs.require(named.stream().filter(jobs::isHere).toList());
+        Map<JobId, JobEntry> entries = JobLookup.byId(jobs.listWith(named));
+        boolean isForwarded = arguments.has(CommandSyntax.FORWARDED);
+        Map<NodeId, List<JobId>> byNode = named.stream()
+                .flatMap(id -> isForwarded || !entries.containsKey(id)
+                        ? Stream.of(id)
+                        : JobLookup.ids(Objects.requireNonNull(entries.get(id))).stream())
+                .distinct()
+                .collect(Collectors.groupingBy(JobId::node, LinkedHashMap::new, Collectors.toList()));
+        List<JobId> own = Objects.requireNonNullElse(byNode.remove(jobs.self().id()), List.of());
+        List<JobStatus> here = own.stream()
+                .flatMap(id -> Stream.ofNullable(entries.get(id)))
+                .flatMap(entry -> Stream.ofNullable(entry.status()))
+                .distinct()
+                .toList();
+        if (!own.stream().allMatch(entries::containsKey)) {
+            throw new CommandException(
+                    CommandException.FAILED,
+                    "CoreLink is still starting, or Slurm manages the job. Try again, or use scancel.");
+        }
+        ClientSteps steps = new ClientSteps();
+        Set<JobId> refused = killer.kill(here, jobs.caller(), arguments.has(JobSyntax.FORCE), steps).stream()
+                .flatMap(job -> job.parts().stream())
+                .map(JobId::of)
+                .collect(Collectors.toSet());
+        List<JobId> awaited = own.stream().filter(id -> !refused.contains(id)).toList();
+        for (Map.Entry<NodeId, List<JobId>> other : byNode.entrySet()) {
+            try {
+                steps.forward(
+                        NodeNames.find(jobs.view(), other.getKey().value()),
+                        JobSyntax.KILL.verb(),
+                        JobSyntax.arguments(arguments, List.of(JobSyntax.FORCE, CommandSyntax.JSON), other.getValue()));
+            } catch (CommandException e) {
+                steps.warn(String.valueOf(e.getMessage())).exitCode(e.code());
+            }
+        }
+        return (awaited.isEmpty()
+                        ? steps
+                        : steps.again(
+                                jobs.now(),
+                                jobs.now(),
+                                JobSyntax.arguments(arguments, List.of(JobSyntax.FORCE, CommandSyntax.JSON), awaited)))
+                .reply();
+    }
+
+    /** Waits for the jobs of this node to end, and says what became of them. */
+    private LocalReply report(List<JobId> ids, Instant since) throws CommandException {
+        jobs.requireOwnNode(ids);
+        List<JobRecord> records = jobs.require(ids);
+        if (!jobs.caller().mayView() && !records.stream().allMatch(jobs::isCallers)) {
+            throw new CommandException(CommandException.FAILED, "You need a CoreLink role to see other users' jobs.");
+        }
+        ClientSteps steps = new ClientSteps();
+        if (!records.stream().allMatch(JobRecord::isOver) && jobs.now().isBefore(since.plus(EXIT_TIMEOUT))) {
+            return steps.again(
+                            since,
+                            jobs.now(),
+                            JobSyntax.arguments(arguments, List.of(JobSyntax.FORCE, CommandSyntax.JSON), ids))
+                    .reply();
+        }
+        Map<JobId, JobEntry> entries = JobLookup.byId(jobs.listWith(ids));
+        for (int i = 0; i < ids.size(); i++) {
+            JobRecord record = records.get(i);
+            JobEntry entry = entries.get(ids.get(i));
+            String job = jobs.name(ids.get(i)) + " (" + record.labels().name() + ")";
+            if (arguments.has(CommandSyntax.JSON) && entry != null) {
+                steps.print(List.of(JobListJson.line(entry, jobs.view())));
+            } else if (record.result() != null) {
+                steps.print(List.of(StyledLine.printable(ended(job, record.result(), since))));
+            }
+            if (record.isQueued()) {
+                steps.warn(job + " is cancelled, and leaves the queue when its command responds again.");
+            } else if (!record.isOver()) {
+                steps.warn(job + " is still running. "
+                                + (arguments.has(JobSyntax.FORCE)
+                                        ? "It may be stuck in the GPU driver or on a file server."
+                                        : "It may be saving its work. To stop it now: corelink kill --force "
+                                                + ShellWord.of(jobs.name(ids.get(i)))))
+                        .exitCode(CommandException.FAILED);
+            }
+        }
+        return steps.reply();
+    }
+
+    private static String ended(String job, JobResult result, Instant since) {
+        if (result.noticed().isBefore(since)
+                || (result.cause() != JobResult.Cause.KILLED && result.cause() != JobResult.Cause.CANCELLED)) {
+            return job + " had already ended. Result: " + result.describe() + ".";
+        }
+        return (result.cause() == JobResult.Cause.CANCELLED ? "Cancelled " : "Killed ") + job + ".";
+    }
+}

@@ -1,0 +1,74 @@
+package org.corelink.job.command;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.linux.RunningProcess;
+import org.corelink.local.ClientSteps;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
+import org.corelink.local.CommandSyntax;
+import org.corelink.local.LocalReply;
+import org.corelink.shared.Impure;
+import org.corelink.shared.JsonFields;
+
+/** One call of {@code corelink logs ID}. The server only names the file. */
+@Impure
+public record LogsAction(JobLookup jobs, CommandArguments arguments, Map<Long, RunningProcess> processes) {
+    public LocalReply run() throws CommandException {
+        if (!JobLookup.areIds(arguments.words())) {
+            throw CommandException.usage(
+                    "Name a job by its ID, such as 17 or ws2/17. To list your jobs: corelink jobs mine");
+        }
+        Optional<String> lines = arguments.get(JobSyntax.TAIL);
+        if (lines.filter(text -> !text.matches("[0-9]{1,9}")).isPresent()) {
+            throw CommandException.usage("--tail needs a number of lines, such as 20.");
+        }
+        List<JobId> ids = arguments.has(CommandSyntax.FORWARDED)
+                ? JobLookup.read(arguments.words())
+                : jobs.resolve(arguments.words());
+        if (ids.size() > 1) {
+            throw CommandException.usage("logs takes one job at a time.");
+        }
+        JobId id = ids.getFirst();
+        if (!jobs.isHere(id) && !arguments.has(CommandSyntax.FORWARDED)) {
+            List<String> passed =
+                    new ArrayList<>(JobSyntax.arguments(arguments, List.of(JobSyntax.FOLLOW, CommandSyntax.JSON), ids));
+            lines.ifPresent(count -> passed.add(JobSyntax.TAIL.name() + "=" + count));
+            return new ClientSteps()
+                    .forward(jobs.view().node(id.node()).orElseThrow(), JobSyntax.LOGS.verb(), passed)
+                    .reply();
+        }
+        jobs.requireOwnNode(ids);
+        JobRecord record = jobs.require(id);
+        if (!jobs.isCallers(record)) {
+            throw new CommandException(
+                    CommandException.FAILED,
+                    jobs.name(id) + " is another user's job. Only its owner and root can read its log.");
+        }
+        String log = Optional.ofNullable(record.command())
+                .map(JobCommand::log)
+                .filter(file -> !file.isEmpty())
+                .orElseThrow(() -> new CommandException(
+                        CommandException.FAILED,
+                        jobs.name(id)
+                                + " has no log, because it wasn't started with corelink run -d. Its output"
+                                + " went to where it was started."));
+        if (arguments.has(CommandSyntax.JSON)) {
+            return LocalReply.ok(JsonFields.toText(
+                    json -> json.text("shortId", jobs.name(id)).text("log", log)));
+        }
+        ClientSteps steps = new ClientSteps();
+        if (record.isQueued()) {
+            steps.warn(jobs.name(id) + " is still queued.");
+        }
+        return steps.log(
+                        log,
+                        lines.orElse("+1"),
+                        Optional.ofNullable(processes.get(id.number())).filter(_ -> arguments.has(JobSyntax.FOLLOW)))
+                .reply();
+    }
+}

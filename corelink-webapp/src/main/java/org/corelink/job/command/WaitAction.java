@@ -1,0 +1,142 @@
+package org.corelink.job.command;
+
+import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.corelink.cluster.NodeView;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
+import org.corelink.job.list.JobEntry;
+import org.corelink.job.list.JobListJson;
+import org.corelink.local.ClientSteps;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
+import org.corelink.local.CommandSyntax;
+import org.corelink.local.LocalReply;
+import org.corelink.local.SshTarget;
+import org.corelink.node.machine.KernelLog;
+import org.corelink.node.usage.ExitReason;
+import org.corelink.shared.Impure;
+
+/** One call of {@code corelink wait}. It reports the first jobs that are over, and has the client ask again for the rest. */
+@Impure
+public record WaitAction(JobLookup jobs, CommandArguments arguments) {
+    private static final int OF_SIGNAL = 128;
+
+    public LocalReply run() throws CommandException {
+        List<JobId> ids = ids();
+        Map<JobId, JobRecord> records = jobs.records(ids);
+        ClientSteps steps = new ClientSteps();
+        List<JobId> over = ids.stream()
+                .takeWhile(id -> records.containsKey(id)
+                        && Objects.requireNonNull(records.get(id)).isOver())
+                .toList();
+        Map<JobId, JobEntry> entries = over.isEmpty() ? Map.of() : JobLookup.byId(jobs.listWith(over));
+        int done = 0;
+        for (JobId id : over) {
+            // A job on several nodes can outlast its part on this one.
+            JobEntry entry = entries.get(id);
+            JobResult result = entry == null || entry.status() == null
+                    ? null
+                    : entry.status().result();
+            if (entry == null || result == null) {
+                break;
+            }
+            steps.print(List.of(
+                            arguments.has(CommandSyntax.JSON)
+                                    ? JobListJson.line(entry, jobs.view())
+                                    : JobDetail.outcome(entry)))
+                    .exitCode(exitCode(result));
+            done++;
+        }
+        List<JobId> rest = ids.subList(done, ids.size());
+        if (rest.isEmpty()) {
+            return steps.reply();
+        }
+        Optional<NodeView> remote = jobs.view()
+                .node(rest.getFirst().node())
+                .filter(node -> !node.self() && node.isAlive() && !records.containsKey(rest.getFirst()));
+        List<JobId> forwarded = remote.map(node -> rest.stream()
+                        .takeWhile(id -> id.node().equals(node.id()))
+                        .toList())
+                .orElse(List.of());
+        if (remote.isPresent()) {
+            steps.forward(
+                    remote.get(),
+                    JobSyntax.WAIT.verb(),
+                    JobSyntax.arguments(arguments, List.of(CommandSyntax.JSON), forwarded));
+        }
+        if (forwarded.size() < rest.size()) {
+            steps.again(
+                    ClientSteps.since(arguments).orElse(jobs.now()),
+                    jobs.now(),
+                    JobSyntax.arguments(
+                            arguments,
+                            List.of(CommandSyntax.JSON, CommandSyntax.FORWARDED),
+                            rest.subList(forwarded.size(), rest.size())));
+        }
+        return steps.reply();
+    }
+
+    private List<JobId> ids() throws CommandException {
+        List<String> words = arguments.words();
+        boolean isFirst = ClientSteps.since(arguments).isEmpty();
+        List<JobId> ids;
+        if (!isFirst || arguments.has(CommandSyntax.FORWARDED)) {
+            ids = JobLookup.read(words);
+        } else if (JobLookup.areIds(words)) {
+            ids = jobs.resolve(words);
+        } else {
+            ids = search(words);
+        }
+        if (arguments.has(CommandSyntax.FORWARDED) || !jobs.caller().mayView()) {
+            jobs.requireOwnNode(ids);
+        }
+        for (JobRecord record : jobs.require(ids.stream().filter(jobs::isHere).toList())) {
+            if (!jobs.caller().mayView() && !jobs.isCallers(record)) {
+                throw new CommandException(
+                        CommandException.FAILED,
+                        "Job " + record.number() + " is another user's. You need a CoreLink role to see it.");
+            }
+        }
+        Map<JobId, JobRecord> known = isFirst ? jobs.records(ids) : Map.of();
+        for (JobId id : ids) {
+            if (isFirst && !known.containsKey(id)) {
+                SshTarget.require(jobs.view().node(id.node()).orElseThrow());
+            }
+        }
+        return ids;
+    }
+
+    private List<JobId> search(List<String> words) throws CommandException {
+        if (String.join("", words).isBlank()) {
+            throw CommandException.usage("Name the jobs to wait for, such as 17, ws2/17 or mine.");
+        }
+        List<JobId> ids = jobs.search(words).entries().stream()
+                .sorted(Comparator.comparing(
+                        entry -> Objects.requireNonNull(entry.status()).job().submitted()))
+                .flatMap(entry -> JobLookup.ids(entry).stream().limit(1))
+                .toList();
+        if (ids.isEmpty()) {
+            throw CommandException.usage(
+                    "No queued or running job matches this search. For results: corelink jobs --all mine");
+        }
+        return ids;
+    }
+
+    /** 0 only for a known success. */
+    static int exitCode(JobResult result) {
+        return switch (result.exit()) {
+            case ExitReason.Code(int code) when code != 0 || result.state() == JobState.FINISHED -> code;
+            case ExitReason.Signal(int signal) -> OF_SIGNAL + signal;
+            case ExitReason.OutOfMemory _ -> OF_SIGNAL + SIGKILL;
+            case ExitReason.KernelError(String message) when KernelLog.isOomKill(message) -> OF_SIGNAL + SIGKILL;
+            case null, default -> CommandException.NO_EXIT_CODE;
+        };
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.job.command;
+
+import org.jspecify.annotations.NullMarked;

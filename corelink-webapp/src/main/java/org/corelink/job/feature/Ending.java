@@ -1,0 +1,30 @@
+package org.corelink.job.feature;
+
+import jakarta.servlet.http.HttpServlet;
+import java.util.HashMap;
+import java.util.Map;
+import org.corelink.console.Console;
+import org.corelink.feature.Feature;
+import org.corelink.job.kill.EndForm;
+import org.corelink.job.kill.EndProcessServlet;
+import org.corelink.job.kill.JobKiller;
+import org.corelink.job.kill.KillJobServlet;
+
+/** Kills GPU processes and jobs on this node. Without root, the web UI can only cancel queued jobs. */
+public final class Ending implements Feature {
+    private final Console console;
+    private final JobKiller killer;
+
+    public Ending(Console console, JobKiller killer) {
+        this.console = console;
+        this.killer = killer;
+    }
+
+    @Override
+    public Map<String, HttpServlet> servlets() {
+        Map<String, HttpServlet> servlets = new HashMap<>();
+        servlets.put(KillJobServlet.PATH, new KillJobServlet(console, killer));
+        killer.recordingEnder().ifPresent(ender -> servlets.put(EndForm.PATH, new EndProcessServlet(console, ender)));
+        return servlets;
+    }
+}

@@ -1,0 +1,89 @@
+package org.corelink.job.feature;
+
+import jakarta.servlet.http.HttpServlet;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.corelink.api.Route;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.console.Console;
+import org.corelink.console.ConsoleFacts;
+import org.corelink.console.Menu;
+import org.corelink.feature.Feature;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobListResource;
+import org.corelink.job.list.JobPeriod;
+import org.corelink.job.page.JobFeed;
+import org.corelink.live.JobChannel;
+import org.corelink.shared.Impure;
+
+/** The Jobs tab and its live updates. It does nothing while no Jobs page is open. */
+@Impure
+public final class JobListFeature implements Feature {
+    /** With a tick each second, pages get an update every 3 s. They need one in 5 s to know that they are connected. */
+    private static final long INTERVAL = Duration.ofMillis(2_500).toNanos();
+
+    private final Console console;
+    private final JobFeed feed;
+    private long pushedNanos = System.nanoTime() - INTERVAL;
+
+    public JobListFeature(Console console) {
+        this.console = console;
+        feed = new JobFeed(console.get(ConsoleFacts.class).boot());
+    }
+
+    @Override
+    public Optional<Menu.Entry> menu() {
+        return Optional.of(new Menu.Entry("/jobs.xhtml", "jobs.title", () -> true));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return new JobListResource(console.get(JobTracker.class)).routes();
+    }
+
+    @Override
+    public Map<String, HttpServlet> servlets() {
+        return Map.of("/live/jobs", new CatchUpServlet());
+    }
+
+    @Override
+    public void look(ClusterView view, Moment now) {
+        if (console.find(JobChannel.class).filter(JobChannel::hasJobPages).isPresent()) {
+            pushIfDue();
+        }
+    }
+
+    private synchronized void pushIfDue() {
+        long now = System.nanoTime();
+        if (now - pushedNanos >= INTERVAL) {
+            pushedNanos = now;
+            byte[] update = feed.advance(
+                    JobList.of(console.get(JobTracker.class), JobPeriod.HOUR, console.view(), Instant.now()));
+            console.find(JobChannel.class).ifPresent(channel -> channel.sendJobs(update));
+        }
+    }
+
+    /** Sends all cells to a page that is new or has missed an update. */
+    @Impure
+    private final class CatchUpServlet extends HttpServlet {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+            pushIfDue();
+            byte[] body = feed.since(Objects.requireNonNullElse(request.getParameter("since"), ""));
+            response.setContentType("application/json");
+            response.setContentLength(body.length);
+            response.getOutputStream().write(body);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package org.corelink.job.feature;
+
+import jakarta.servlet.http.HttpServlet;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.corelink.api.Route;
+import org.corelink.auth.AuditLog;
+import org.corelink.auth.Permission;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.cluster.NodeView;
+import org.corelink.console.Console;
+import org.corelink.console.ConsoleFacts;
+import org.corelink.feature.Feature;
+import org.corelink.files.FolderWatch;
+import org.corelink.gossip.NodeId;
+import org.corelink.gpu.Gpu;
+import org.corelink.job.QueueOrder;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.local.JobRecorder;
+import org.corelink.job.reservation.PlanReading;
+import org.corelink.job.reservation.ReservationCommands;
+import org.corelink.job.reservation.ReservationControl;
+import org.corelink.job.reservation.ReservationControl.Result;
+import org.corelink.job.reservation.ReservationResources;
+import org.corelink.job.reservation.ReservationService;
+import org.corelink.job.reservation.ReservationService.Accounts;
+import org.corelink.job.reservation.ReservationServlet;
+import org.corelink.job.reservation.SimulatedPlans;
+import org.corelink.job.run.Placement;
+import org.corelink.job.run.RunMessages;
+import org.corelink.job.run.RunQueue;
+import org.corelink.job.run.RunService;
+import org.corelink.linux.RunningProcess;
+import org.corelink.local.LocalCommand;
+import org.corelink.node.AllocationWatch;
+import org.corelink.node.HostReading;
+import org.corelink.node.NodeMetric;
+import org.corelink.node.reservation.ReservationReading;
+import org.corelink.simulation.SimulatedNodes;
+
+/** Reserves GPUs: for people on pages, for programs by the API, and for {@code corelink --run}. */
+public final class Reserving implements Feature {
+    private static final String TURNED_OFF =
+            "Reservations are turned off on this node because CoreLink runs with --people no. Use another node.";
+
+    private final Console console;
+
+    private final AllocationWatch jobs;
+
+    /** Empty if this node publishes nothing about its users. */
+    private final Optional<ReservationService> service;
+
+    private final Optional<RunQueue> queue;
+    private final List<LocalCommand> runCommands;
+
+    // Guarded by this.
+    private Optional<SimulatedPlans> simulated = Optional.empty();
+
+    /**
+     * Reserves no GPU yet.
+     *
+     * @param recorder empty if this node publishes nothing about its users
+     * @param publish makes this node publish what has changed; returns at once
+     * @param sampleGpus makes it read its GPUs; returns at once
+     */
+    public Reserving(
+            Console console,
+            Path data,
+            Optional<JobRecorder> recorder,
+            QueueOrder order,
+            Accounts accounts,
+            Runnable publish,
+            Runnable sampleGpus) {
+        this.console = console;
+        jobs = console.run(AllocationWatch.start(this::gpus, publish));
+
+        service = recorder.isPresent()
+                ? Optional.of(new ReservationService(
+                        console.get(NodeId.class),
+                        data,
+                        jobs,
+                        accounts,
+                        console.get(AuditLog.class),
+                        console::view,
+                        console.get(ConsoleFacts.class)::mode,
+                        (node, booking) -> simulated().flatMap(plans -> plans.apply(node, booking)),
+                        publish))
+                : Optional.empty();
+        service.ifPresent(running -> recorder.orElseThrow().useLeases(running::holders));
+        service.ifPresent(running -> console.get(FolderWatch.class)
+                .repeat("the check for a pending reboot", FolderWatch.ROUND, running::readRestart));
+        Optional<RunMessages> messages = service.map(running -> new RunMessages(running.book(), console::view));
+        queue = messages.map(texts -> console.run(new RunQueue(
+                texts.book(),
+                order,
+                recorder.orElseThrow(),
+                texts,
+                console.get(AuditLog.class),
+                new RunQueue.Node(publish, sampleGpus, jobs::renew))));
+        runCommands = queue.map(runs ->
+                        new RunService(runs, recorder.orElseThrow(), messages.orElseThrow(), accounts).commands())
+                .orElse(List.of());
+        queue.ifPresent(RunQueue::start);
+    }
+
+    /** Cancels those of these {@code corelink run} commands that are still queued, and returns them. */
+    public List<RunningProcess> cancel(Collection<RunningProcess> commands) {
+        return queue.map(runs -> runs.cancel(commands)).orElse(List.of());
+    }
+
+    /** Simulated nodes start after the features. */
+    private synchronized Optional<SimulatedPlans> simulated() {
+        if (simulated.isEmpty()) {
+            simulated = console.find(SimulatedNodes.class).map(nodes -> SimulatedPlans.of(nodes, Instant.now()));
+        }
+        return simulated;
+    }
+
+    private List<Gpu> gpus() {
+        return console.view().self().map(node -> node.state().gpus()).orElse(List.of());
+    }
+
+    private ReservationControl control() {
+        return service.<ReservationControl>map(running -> running).orElse((_, _, _) -> new Result(false, TURNED_OFF));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return new ReservationResources(control()).routes();
+    }
+
+    @Override
+    public List<LocalCommand> localCommands() {
+        // Commands can only connect from now on.
+        service.ifPresent(running -> running.book().openAfter(RunService.RETURN));
+        Stream<LocalCommand> reserving = service.map(running -> Stream.concat(
+                        runCommands.stream(), new ReservationCommands(running.desk()).commands().stream()))
+                .orElseGet(() -> ReservationCommands.refusing(TURNED_OFF).stream());
+        JobTracker tracker = console.get(JobTracker.class);
+        Placement placement = new Placement(
+                console::view, filter -> tracker.records(Instant.now().minusSeconds(60), filter));
+        return Stream.concat(reserving, Stream.of(placement.command())).toList();
+    }
+
+    @Override
+    public Map<String, HttpServlet> servlets() {
+        return Map.of(
+                ReservationServlet.PATH,
+                new ReservationServlet(control(), console.get(Permission.class), console::view));
+    }
+
+    @Override
+    public HostReading published(HostReading host) {
+        return service.map(running -> running.queue()
+                        .addTo(host)
+                        .with(running.reading())
+                        .with(PlanReading.SECTION, running.plans())
+                        .with(host.system().with(Map.of(NodeMetric.WAITING, (double) running.waiting()))))
+                // The names do not leave this node, but the GPUs of jobs must not count as free.
+                .orElseGet(() -> host.with(new ReservationReading(jobs.allocations(), null, List.of())));
+    }
+
+    @Override
+    public boolean needsNewestReadings() {
+        return service.filter(running -> running.waiting() > 0).isPresent();
+    }
+
+    @Override
+    public void onNodes(List<NodeView> changed) {
+        service.ifPresent(running -> running.onNodes(changed));
+    }
+
+    @Override
+    public void look(ClusterView view, Moment now) {
+        service.ifPresent(running -> {
+            running.look();
+            var _ = simulated();
+        });
+    }
+}

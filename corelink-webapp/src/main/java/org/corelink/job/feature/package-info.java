@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.job.feature;
+
+import org.jspecify.annotations.NullMarked;

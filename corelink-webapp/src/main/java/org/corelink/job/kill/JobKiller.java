@@ -1,0 +1,271 @@
+package org.corelink.job.kill;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.corelink.auth.AuditLog;
+import org.corelink.auth.AuditLog.AuditEvent;
+import org.corelink.auth.pam.LoginDefinitions;
+import org.corelink.auth.pam.ProcessEnder;
+import org.corelink.auth.pam.ProcessEnder.EndResult;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.cluster.NodeView;
+import org.corelink.gpu.GpuProcess.Owner;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobPart;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.KillCommands;
+import org.corelink.job.kill.KillPlan.Obstacle;
+import org.corelink.job.kill.KillRule.Verdict;
+import org.corelink.job.local.JobRecorder;
+import org.corelink.linux.RunningProcess;
+import org.corelink.local.Caller;
+import org.corelink.local.ClientSteps;
+import org.corelink.local.CommandException;
+import org.corelink.shared.EnumWords;
+import org.corelink.shared.Impure;
+import org.jspecify.annotations.Nullable;
+
+/** Kills and cancels this node's jobs for the web UI and for {@code corelink kill}. Each signal and each refusal is audited. Thread-safe. */
+@Impure
+public final class JobKiller {
+    private static final System.Logger LOG = System.getLogger(JobKiller.class.getName());
+
+    private final Optional<JobRecorder> recorder;
+    private final Optional<ProcessEnder> ender;
+    private final Function<Collection<RunningProcess>, List<RunningProcess>> queue;
+    private final JobTracker tracker;
+    private final Supplier<ClusterView> view;
+    private final AuditLog audit;
+
+    /** Who asks. The address is empty for a local command. */
+    record Requester(String user, String address) {
+        static Requester of(Caller caller) {
+            return new Requester(caller.person(), "");
+        }
+    }
+
+    /**
+     * @param ender empty if the server doesn't run as root
+     * @param queue cancels those of the commands that are still queued, and returns them
+     */
+    public JobKiller(
+            Optional<JobRecorder> recorder,
+            Optional<ProcessEnder> ender,
+            Function<Collection<RunningProcess>, List<RunningProcess>> queue,
+            JobTracker tracker,
+            Supplier<ClusterView> view,
+            AuditLog audit) {
+        this.recorder = recorder;
+        this.ender = ender;
+        this.queue = queue;
+        this.tracker = tracker;
+        this.view = view;
+        this.audit = audit;
+    }
+
+    /** The {@code corelink run} of each unfinished job, by its number. */
+    public Map<Long, RunningProcess> runProcesses() {
+        return recorder.map(JobRecorder::runProcesses).orElse(Map.of());
+    }
+
+    private List<RunningProcess> commands(Job job, Map<Long, RunningProcess> processes) {
+        return job.parts().stream()
+                .filter(this::isHere)
+                .flatMap(part -> Stream.ofNullable(processes.get(part.record().number())))
+                .toList();
+    }
+
+    boolean isHere(JobPart part) {
+        return view.get().node(part.node()).filter(NodeView::self).isPresent();
+    }
+
+    /** For the web UI, where the server sends all signals. */
+    KillPlan planByServer(Job job, Function<Owner, Verdict> rule) {
+        return plan(job, rule).byServer(ender.isPresent());
+    }
+
+    private KillPlan plan(Job job, Function<Owner, Verdict> rule) {
+        List<Job> running = tracker.runs().stream().map(JobStatus::job).toList();
+        return view.get()
+                .self()
+                .map(self -> KillPlan.of(job, running, self, commands(job, runProcesses()), rule))
+                .orElse(KillPlan.blocked(Obstacle.ELSEWHERE));
+    }
+
+    /** Cancels those of the jobs that are still queued, and returns the others. */
+    List<Job> cancel(List<Job> jobs, Requester requester) {
+        Map<Long, RunningProcess> processes = runProcesses();
+        Set<RunningProcess> cancelled = Set.copyOf(queue.apply(
+                jobs.stream().flatMap(job -> commands(job, processes).stream()).toList()));
+        List<Job> others = new ArrayList<>();
+        for (Job job : jobs) {
+            commands(job, processes).stream()
+                    .filter(cancelled::contains)
+                    .findFirst()
+                    .ifPresentOrElse(
+                            process -> audit(requester, job, process, "n/a", "cancelled"), () -> others.add(job));
+        }
+        return others;
+    }
+
+    /**
+     * Serves {@code corelink kill}. The command sends the signals that its user may send, so one's own jobs need no root server. If any job
+     * is another user's, nothing happens. Returns the jobs that couldn't be killed for another reason, which the steps give.
+     */
+    public List<Job> kill(List<JobStatus> jobs, Caller caller, boolean isForced, ClientSteps steps)
+            throws CommandException, InterruptedException {
+        Requester requester = Requester.of(caller);
+        List<Job> open = jobs.stream()
+                .filter(status -> !status.state().isOver())
+                .map(JobStatus::job)
+                .toList();
+        for (Job job : open) {
+            if (!caller.isAdmin() && !job.user().equals(caller.user())) {
+                throw new CommandException(
+                        CommandException.FAILED, refusal(requester, job, Obstacle.FORBIDDEN, isForced));
+            }
+        }
+        // Queued jobs go first, or they would start on the GPUs of the others.
+        List<Job> running = cancel(open, requester);
+        Map<Job, KillPlan> plans = new LinkedHashMap<>();
+        List<Job> refused = new ArrayList<>();
+        KillRule rule = new KillRule(caller.user(), caller.isAdmin(), LoginDefinitions.firstPerson());
+        for (Job job : refreshed(running)) {
+            KillPlan plan = planFor(job, caller, rule);
+            if (plan.obstacle() != null && plan.obstacle() != Obstacle.NO_PROCESS) {
+                steps.warn(refusal(requester, job, plan.obstacle(), isForced)).exitCode(CommandException.FAILED);
+                refused.add(job);
+            } else {
+                plans.put(job, plan);
+            }
+        }
+        for (Map.Entry<Job, KillPlan> each : plans.entrySet()) {
+            signalFor(caller, each.getKey(), each.getValue().processes(), isForced, steps);
+        }
+        return refused;
+    }
+
+    /** Those of the jobs that aren't over now. A queued job may have started or ended in the meantime. */
+    private List<Job> refreshed(List<Job> jobs) {
+        tracker.refresh(view.get(), new Moment(Instant.now(), System.nanoTime()));
+        return tracker.runs().stream()
+                .map(JobStatus::job)
+                .filter(each -> jobs.stream().anyMatch(named -> each.hasId(named.id())))
+                .toList();
+    }
+
+    private KillPlan planFor(Job job, Caller caller, KillRule rule) {
+        KillPlan plan = plan(job, owner -> {
+            long uid = KillJobForm.uid(owner);
+            if (uid == caller.uid()) {
+                return Verdict.ALLOWED;
+            }
+            return caller.mayView() ? rule.judge(owner.user(), owner.evidence(), uid) : Verdict.FORBIDDEN;
+        });
+        return canSignal(caller, plan.processes()) ? plan : plan.byServer(ender.isPresent());
+    }
+
+    private void signalFor(Caller caller, Job job, List<RunningProcess> processes, boolean isForced, ClientSteps steps)
+            throws InterruptedException {
+        Requester requester = Requester.of(caller);
+        if (canSignal(caller, processes)) {
+            for (RunningProcess process : processes) {
+                recorder.ifPresent(records -> records.onKill(process));
+                audit(requester, job, process, signalName(isForced), "sent by the command");
+            }
+            steps.signal(processes, isForced);
+        } else if (signal(job, processes, isForced, requester).size() < processes.size()) {
+            steps.warn("Couldn't signal all processes of " + job.shortId() + ". CoreLink's log has the details.")
+                    .exitCode(CommandException.FAILED);
+        }
+    }
+
+    private static boolean canSignal(Caller caller, List<RunningProcess> processes) {
+        return caller.isRoot() || processes.stream().allMatch(process -> process.uid() == caller.uid());
+    }
+
+    private String refusal(Requester requester, Job job, Obstacle obstacle, boolean isForced) {
+        refuse(requester, job, obstacle, isForced);
+        return "Can't kill " + job.shortId() + ". "
+                + switch (obstacle) {
+                    case SLURM -> "Slurm manages it, so run: " + String.join("; ", KillCommands.commands(job));
+                    case FORBIDDEN ->
+                        "It isn't yours. Users can kill their own jobs, and admins those of other people.";
+                    case GUESSED -> "Its owner is only a guess, so ask an admin, or stop its container.";
+                    case NOT_ROOT, APP_ARMOR ->
+                        "Its processes belong to another account, and CoreLink can't signal them here. Run the"
+                                + " command with sudo.";
+                    case ELSEWHERE, NO_PROCESS -> "It has no process on this node right now. Try again.";
+                };
+    }
+
+    void refuse(Requester requester, Job job, Obstacle obstacle, boolean isForced) {
+        audit(requester, job, null, signalName(isForced), "refused: " + EnumWords.spaced(obstacle));
+    }
+
+    /** Has the server send the signals. Returns the processes that got one, or had already exited. */
+    List<RunningProcess> signal(Job job, List<RunningProcess> processes, boolean isForced, Requester requester)
+            throws InterruptedException {
+        List<RunningProcess> signaled = new ArrayList<>();
+        for (RunningProcess process : processes) {
+            EndResult result = signal(process, isForced);
+            audit(
+                    requester,
+                    job,
+                    process,
+                    signalName(isForced),
+                    result == EndResult.ENDED ? "had already ended" : EnumWords.spaced(result));
+            if (result == EndResult.SENT || result == EndResult.ENDED) {
+                signaled.add(process);
+            }
+        }
+        return signaled;
+    }
+
+    private EndResult signal(RunningProcess process, boolean isForced) throws InterruptedException {
+        try {
+            return recordingEnder().orElseThrow().end(process, isForced);
+        } catch (IOException e) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "Couldn''t kill the job because the PAM helper didn''t respond: {0}",
+                    e.getMessage());
+            return EndResult.FAILED;
+        }
+    }
+
+    /** The record must know first, because the process can exit immediately. */
+    public Optional<ProcessEnder> recordingEnder() {
+        return ender.map(signals -> (process, isForced) -> {
+            recorder.ifPresent(records -> records.onKill(process));
+            return signals.end(process, isForced);
+        });
+    }
+
+    private static String signalName(boolean isForced) {
+        return isForced ? "SIGKILL" : "SIGTERM";
+    }
+
+    private void audit(Requester requester, Job job, @Nullable RunningProcess process, String signal, String result) {
+        AuditEvent event = AuditEvent.of("kill-job", requester.address, requester.user)
+                .with("pid", process == null ? "n/a" : Long.toString(process.pid()))
+                .with("owner", job.user())
+                .with("program", job.program())
+                .with("signal", signal)
+                .with("result", result)
+                .with("job", job.shortId());
+        audit.record(job.isUserGuessed() ? event.with("owner-guessed", "true") : event);
+    }
+}

@@ -1,0 +1,160 @@
+package org.corelink.job.kill;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.HttpServletRequest;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.corelink.auth.PasswordQuestion;
+import org.corelink.auth.PersonRequest;
+import org.corelink.auth.Role;
+import org.corelink.auth.pam.LoginDefinitions;
+import org.corelink.cluster.NodeAccess;
+import org.corelink.cluster.NodeView;
+import org.corelink.console.Console;
+import org.corelink.gossip.NodeId;
+import org.corelink.gpu.GpuProcess.Owner;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.KillCommands;
+import org.corelink.job.kill.KillPlan.Obstacle;
+import org.corelink.job.kill.KilledJob.Progress;
+import org.corelink.shared.Impure;
+import org.corelink.web.NodeNotices;
+import org.jspecify.annotations.Nullable;
+
+/** The Kill button of a job, its confirmation on the job's page, and the result. */
+@Named
+@RequestScoped
+@Impure
+public class KillJobForm {
+    /** Session attribute: the {@link PasswordQuestion} that the next page shows. */
+    static final String QUESTION = KillJobForm.class.getName();
+
+    private static final int MAX_LISTED_PIDS = 16;
+
+    private final Console console;
+    private final HttpServletRequest request;
+    private final boolean isAdmin;
+    private final Set<NodeId> simulated;
+    private @Nullable PasswordQuestion question;
+    private @Nullable Confirmation confirmation;
+
+    @Inject
+    public KillJobForm(Console console, HttpServletRequest request) {
+        this.console = console;
+        this.request = request;
+        isAdmin = request.isUserInRole(Role.ADMIN.roleName());
+        simulated = console.view().nodes().stream()
+                .filter(node -> node.state().simulated())
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether a job gets the button. It only leads to the confirmation, which says what is possible. */
+    public boolean isOffered(@Nullable JobStatus status) {
+        return status != null
+                && !status.state().isOver()
+                && (status.job().hasStarted() || !status.job().shortId().isEmpty())
+                && (isAdmin || status.job().user().equals(request.getRemoteUser()))
+                && status.job().gpus().stream()
+                        .noneMatch(gpu -> simulated.contains(gpu.key().node()));
+    }
+
+    /** Where the button leads. Only a job's own node can kill it, so that may be the job's page there. */
+    public Target target(JobStatus status) {
+        Job job = status.job();
+        Target here = new Target(job.address() + "&kill=ask", "");
+        if (!job.jobId().isEmpty() || job.hosts().size() > 1) {
+            return here;
+        }
+        return console.view()
+                .node(job.parts().getFirst().node())
+                .filter(node -> !node.self())
+                .flatMap(node -> NodeAccess.ownSite(node, NodeNotices.visit(console, request))
+                        .map(site -> new Target(site + here.link, node.name())))
+                .orElse(here);
+    }
+
+    /** {@code host} is empty for this node. */
+    public record Target(String link, String host) {}
+
+    /** Whether the job is queued on this node, where one click cancels it. */
+    public boolean canCancel(@Nullable JobStatus status) {
+        return status != null
+                && isOffered(status)
+                && !status.job().hasStarted()
+                && status.job().parts().stream().anyMatch(console.get(JobKiller.class)::isHere);
+    }
+
+    /**
+     * What killing a job would do.
+     *
+     * @param obstacle key of the text that says why it can't be killed here; empty if it can
+     * @param processes how many get the signal
+     * @param pids the first of them
+     * @param commands stop the whole job from a terminal; empty if the button does that, or if the user shouldn't
+     */
+    public record Confirmation(String obstacle, int processes, String pids, List<String> commands) {}
+
+    /** Null unless the user has pressed the button. */
+    public @Nullable Confirmation confirmation(@Nullable JobStatus status) {
+        if (confirmation == null
+                && status != null
+                && isOffered(status)
+                && !canCancel(status)
+                && request.getParameter("kill") != null) {
+            confirmation = confirm(status.job());
+        }
+        return confirmation;
+    }
+
+    private Confirmation confirm(Job job) {
+        if (!job.hasStarted()) {
+            return new Confirmation("kill.queued", 0, "", KillCommands.commands(job));
+        }
+        KillRule rule = new KillRule(request.getRemoteUser(), isAdmin, LoginDefinitions.firstPerson());
+        KillPlan plan = console.get(JobKiller.class)
+                .planByServer(job, owner -> rule.judge(owner.user(), owner.evidence(), uid(owner)));
+        Obstacle obstacle = plan.obstacle();
+        if (job.isUserGuessed() && !isAdmin) {
+            return new Confirmation("kill." + Obstacle.GUESSED, 0, "", List.of());
+        }
+        boolean needsCommands = obstacle == null
+                ? job.gpus().stream().map(gpu -> gpu.key().node()).distinct().count() > 1
+                : obstacle != Obstacle.FORBIDDEN && obstacle != Obstacle.GUESSED;
+        String pids = plan.processes().stream()
+                .limit(MAX_LISTED_PIDS)
+                .map(process -> Long.toString(process.pid()))
+                .collect(Collectors.joining(" ", "", plan.processes().size() > MAX_LISTED_PIDS ? " …" : ""));
+        return new Confirmation(
+                obstacle == null ? "" : "kill." + obstacle,
+                plan.processes().size(),
+                pids,
+                needsCommands ? KillCommands.commands(job) : List.of());
+    }
+
+    static long uid(Owner owner) {
+        return Objects.requireNonNull(owner.running()).uid();
+    }
+
+    /** What became of the job that this session killed; null for any other job. */
+    public @Nullable Progress progress(@Nullable JobStatus status) {
+        return status == null
+                ? null
+                : KilledJob.of(request.getSession(), status.job().id())
+                        .map(killed -> killed.progress(System.nanoTime()))
+                        .orElse(null);
+    }
+
+    /** The form that waits for the password; null if there is none. */
+    public @Nullable PasswordQuestion getQuestion() {
+        if (PersonRequest.take(request, QUESTION) instanceof PasswordQuestion waiting) {
+            question = waiting;
+        }
+        return question;
+    }
+}

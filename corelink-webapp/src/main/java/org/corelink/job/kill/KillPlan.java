@@ -1,0 +1,182 @@
+package org.corelink.job.kill;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.cluster.NodeView;
+import org.corelink.exec.ProcessContainer;
+import org.corelink.gossip.NodeId;
+import org.corelink.gpu.GpuProcess;
+import org.corelink.gpu.GpuProcess.Owner;
+import org.corelink.gpu.ProcOwners;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.kill.KillRule.Verdict;
+import org.corelink.job.local.RunRequest;
+import org.corelink.linux.AppArmor;
+import org.corelink.linux.LinuxProcess;
+import org.corelink.linux.ProcessTable;
+import org.corelink.linux.ProcessTree;
+import org.corelink.linux.RunningProcess;
+import org.corelink.shared.Impure;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The processes of this node that killing a job signals, or why it can't be killed here. The confirmation and the request both use it.
+ *
+ * <p>{@link KillRule} must allow every GPU process. Their launchers and children are included only if they have the same account and
+ * container as one of them, so the same proof of ownership covers them.
+ *
+ * @param processes launchers first, because they would restart their workers; empty if there is an obstacle
+ * @param obstacle null if the job can be killed
+ */
+@Impure
+record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
+    enum Obstacle {
+        SLURM,
+        ELSEWHERE,
+        NOT_ROOT,
+        NO_PROCESS,
+        FORBIDDEN,
+        GUESSED,
+        APP_ARMOR
+    }
+
+    static KillPlan blocked(Obstacle obstacle) {
+        return new KillPlan(List.of(), obstacle);
+    }
+
+    /**
+     * Plans to kill a job.
+     *
+     * @param running all jobs that aren't over
+     * @param commands the {@code corelink run} that became the job, if any
+     * @param rule judges the owner of a GPU process for the user who asks
+     */
+    static KillPlan of(
+            Job job, List<Job> running, NodeView self, List<RunningProcess> commands, Function<Owner, Verdict> rule) {
+        if (!job.jobId().isEmpty()) {
+            return blocked(Obstacle.SLURM);
+        }
+        if (job.gpus().stream().noneMatch(gpu -> gpu.key().node().equals(self.id()))) {
+            return blocked(Obstacle.ELSEWHERE);
+        }
+        Set<Long> foreign = running.stream()
+                .filter(other -> !other.id().equals(job.id()))
+                .flatMap(other -> workerPids(other, self.id()).stream())
+                .collect(Collectors.toSet());
+        ProcOwners accounts = new ProcOwners(LinuxProcess.PROC);
+        List<Owner> owners = Stream.concat(
+                        commands.stream()
+                                .flatMap(command -> ofRun(command, foreign))
+                                .map(process -> accounts.owner(process.pid()))
+                                .filter(owner -> owner.running() != null),
+                        owners(self, workerPids(job, self.id())).stream())
+                .toList();
+        List<Verdict> verdicts = owners.stream().map(rule).toList();
+        if (verdicts.contains(Verdict.FORBIDDEN) || verdicts.contains(Verdict.ONLY_GUESSED)) {
+            return blocked(verdicts.contains(Verdict.FORBIDDEN) ? Obstacle.FORBIDDEN : Obstacle.GUESSED);
+        }
+        List<RunningProcess> workers = owners.stream()
+                .map(owner -> Objects.requireNonNull(owner.running()))
+                .distinct()
+                .toList();
+        if (workers.isEmpty()) {
+            return blocked(Obstacle.NO_PROCESS);
+        }
+        return new KillPlan(tree(job.pids(self.id()), workers, foreign), null);
+    }
+
+    /** The command, and what it has left running in the background. Only their environment leads back to it. */
+    private static Stream<RunningProcess> ofRun(RunningProcess command, Set<Long> foreign) {
+        Set<Long> spared = ProcessTree.scan().below(foreign, Set.of());
+        foreign.forEach(pid -> spared.addAll(ancestors(pid)));
+        Stream<RunningProcess> started = ProcessTable.OF_HOST.recent().stream()
+                .filter(process -> !spared.contains(process.pid()))
+                .flatMap(process -> RunningProcess.find(process.pid()).stream())
+                .filter(process -> process.uid() == command.uid() && process.start() >= command.start())
+                .filter(process -> RunRequest.run(command)
+                        .equals(LinuxProcess.of(process.pid()).environment().get(RunRequest.VARIABLE)));
+        return Stream.concat(Stream.of(command).filter(RunningProcess::isThere), started);
+    }
+
+    /** The same plan if the server can send these signals. */
+    KillPlan byServer(boolean isRoot) {
+        if (obstacle == null
+                && processes.stream().anyMatch(process -> AppArmor.OF_HOST.blocksSignalsTo(process.pid()))) {
+            return blocked(Obstacle.APP_ARMOR);
+        }
+        return obstacle == null && !isRoot ? blocked(Obstacle.NOT_ROOT) : this;
+    }
+
+    private static Set<Long> workerPids(Job job, NodeId node) {
+        return job.gpus().stream()
+                .filter(gpu -> gpu.key().node().equals(node))
+                .flatMap(gpu -> gpu.processes().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** The owners of those processes that still exist. */
+    private static List<Owner> owners(NodeView self, Set<Long> pids) {
+        return self.state().gpus().stream()
+                .flatMap(gpu -> Stream.ofNullable(gpu.reading().processes()))
+                .flatMap(List::stream)
+                .filter(process -> pids.contains(process.pid()))
+                .map(GpuProcess::owner)
+                .filter(owner -> owner.running() != null && owner.running().isThere())
+                .toList();
+    }
+
+    /**
+     * The workers with their launchers and children.
+     *
+     * @param launchers may be outdated, so each must still be an ancestor of a worker
+     * @param foreign GPU processes of other jobs. They are spared, and so are the launchers that they share with this job
+     */
+    static List<RunningProcess> tree(List<Long> launchers, List<RunningProcess> workers, Set<Long> foreign) {
+        Set<Long> shared = new LinkedHashSet<>(foreign);
+        foreign.forEach(pid -> shared.addAll(ancestors(pid)));
+        Set<Long> above = workers.stream()
+                .flatMap(worker -> ancestors(worker.pid()).stream())
+                .collect(Collectors.toSet());
+        Set<Identity> allowed = workers.stream().map(Identity::of).collect(Collectors.toSet());
+        Set<RunningProcess> found = new LinkedHashSet<>();
+        launchers.stream()
+                .filter(pid -> above.contains(pid) && !shared.contains(pid))
+                .flatMap(pid -> RunningProcess.find(pid).stream())
+                .filter(process -> allowed.contains(Identity.of(process)))
+                .forEach(found::add);
+        found.addAll(workers);
+        List<Long> roots = found.stream()
+                .map(RunningProcess::pid)
+                .filter(pid -> !shared.contains(pid))
+                .toList();
+        List<RunningProcess> children = ProcessTree.scan().below(roots, Set.of()).stream()
+                .flatMap(child -> RunningProcess.find(child).stream())
+                .filter(child -> allowed.contains(Identity.of(child)))
+                .toList();
+        found.addAll(children);
+        return List.copyOf(found);
+    }
+
+    private static List<Long> ancestors(long pid) {
+        return LinuxProcess.of(pid)
+                .withAncestors()
+                .skip(1)
+                .map(LinuxProcess::pid)
+                .toList();
+    }
+
+    @Impure
+    private record Identity(long uid, Optional<String> container) {
+        static Identity of(RunningProcess process) {
+            return new Identity(
+                    process.uid(),
+                    ProcessContainer.of(LinuxProcess.of(process.pid())).map(ProcessContainer::id));
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package org.corelink.job.kill;
+
+import jakarta.servlet.http.HttpSession;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.corelink.linux.RunningProcess;
+
+/**
+ * The job that the user of a session killed last. Its page shows what became of it.
+ *
+ * @param signaled the processes that got the signal
+ * @param failed how many couldn't be signaled
+ * @param isForced whether the signal was SIGKILL instead of SIGTERM
+ * @param sentNanos monotonic time of the request
+ */
+public record KilledJob(String id, List<RunningProcess> signaled, int failed, boolean isForced, long sentNanos) {
+    /** A job has this long to exit before SIGKILL is allowed. */
+    private static final Duration GRACE = Duration.ofSeconds(10);
+
+    static Optional<KilledJob> of(HttpSession session, String id) {
+        return session.getAttribute(KilledJob.class.getName()) instanceof KilledJob job && job.id.equals(id)
+                ? Optional.of(job)
+                : Optional.empty();
+    }
+
+    void storeIn(HttpSession session) {
+        session.setAttribute(KilledJob.class.getName(), this);
+    }
+
+    List<RunningProcess> survivors() {
+        return signaled.stream().filter(RunningProcess::isThere).toList();
+    }
+
+    boolean mayForce(long nowNanos) {
+        return nowNanos - sentNanos >= GRACE.toNanos();
+    }
+
+    /**
+     * What the page says.
+     *
+     * @param message key of the text, whose parameters are the other fields
+     */
+    public record Progress(String message, String signal, int signaled, int running, int failed, boolean offersForce) {}
+
+    Progress progress(long nowNanos) {
+        int running = survivors().size();
+        boolean offersForce = running > 0 && mayForce(nowNanos);
+        String pending = offersForce ? "kill.stays" : running > 0 ? "kill.sent" : "kill.done";
+        return new Progress(
+                failed > 0 ? "kill.failed" : pending, signal(), signaled.size(), running, failed, offersForce);
+    }
+
+    private String signal() {
+        return isForced ? "SIGKILL" : "SIGTERM";
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.job.kill;
+
+import org.jspecify.annotations.NullMarked;

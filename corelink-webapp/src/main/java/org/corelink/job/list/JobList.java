@@ -1,0 +1,112 @@
+package org.corelink.job.list;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.NodeView;
+import org.corelink.gossip.NodeId;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.list.JobEntry.State;
+import org.corelink.search.JobQuery;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The jobs, queues and reservations of the cluster at one time.
+ *
+ * @param unlisted nodes that may have more jobs
+ * @param period in which its finished jobs ended
+ * @param hints about its search, without final periods: see {@link JobQuery#hints}
+ */
+public record JobList(
+        Instant time, List<JobEntry> entries, List<UnlistedNode> unlisted, JobPeriod period, List<String> hints) {
+    /** Queues in their order, and everything else with the newest first. */
+    private static final Comparator<JobEntry> ORDER = Comparator.comparing(
+                    (JobEntry entry) -> entry.state().group())
+            .thenComparingInt(entry -> entry.queue() == null ? 0 : entry.queue().position())
+            .thenComparing(JobList::lastChange, Comparator.reverseOrder())
+            .thenComparing(JobEntry::id);
+
+    public JobList(Instant time, List<JobEntry> entries, List<UnlistedNode> unlisted, JobPeriod period) {
+        this(time, entries, unlisted, period, List.of());
+    }
+
+    public static JobList of(JobTracker tracker, JobPeriod period, ClusterView view, Instant now) {
+        if (period == JobPeriod.HOUR) {
+            return of(tracker, tracker.all(period.length()), period, view, now);
+        }
+        // A list of all records takes a tenth of the heap.
+        synchronized (JobList.class) {
+            return of(tracker, tracker.all(period.length()), period, view, now);
+        }
+    }
+
+    /** A list with only some of the finished jobs. {@code jobs} must have all unfinished ones. */
+    public static JobList of(
+            JobTracker tracker, List<JobStatus> jobs, JobPeriod period, ClusterView view, Instant now) {
+        Set<Job.GpuKey> used = jobs.stream()
+                .filter(status -> !status.state().isOver())
+                .flatMap(status -> status.job().gpus().stream())
+                .map(Job.JobGpu::key)
+                .collect(Collectors.toSet());
+        JobEntries rows = new JobEntries(view, now);
+        Stream<JobEntry> bookings =
+                view.nodes().stream().filter(NodeView::isAlive).flatMap(node -> rows.bookings(node, used));
+        return new JobList(
+                now,
+                Stream.concat(rows.of(jobs), bookings).sorted(ORDER).toList(),
+                UnlistedNode.of(view, tracker.replicas(), now.minus(period.length())),
+                period);
+    }
+
+    private static Instant lastChange(JobEntry entry) {
+        Instant time = entry.state().isActive() ? entry.start() : entry.end();
+        return time == null || entry.state().group() == State.RESERVED ? Instant.MIN : time;
+    }
+
+    /**
+     * The entries that match a search, with the reader's own first.
+     *
+     * @throws IllegalArgumentException with a message for people, without a final period
+     */
+    public JobList search(String search, @Nullable String reader, ClusterView view) {
+        Map<NodeId, NodeView> nodes = view.byId();
+        JobQuery query = JobQuery.parse(search, view, reader);
+        List<ListedJob> jobs =
+                entries.stream().map(entry -> new ListedJob(entry, nodes, time)).toList();
+        return new JobList(
+                time,
+                jobs.stream()
+                        .filter(query::matches)
+                        .map(ListedJob::entry)
+                        .sorted(Comparator.comparing(entry -> !entry.isOf(reader)))
+                        .toList(),
+                unlisted,
+                period,
+                query.hints(jobs));
+    }
+
+    public JobList filter(Predicate<JobEntry> filter) {
+        return new JobList(time, entries.stream().filter(filter).toList(), unlisted, period, hints);
+    }
+
+    /** The number of jobs or reservations that are {@linkplain State#isIn in a state}. Each queued command counts. */
+    public int count(State group) {
+        return entries.stream()
+                .filter(entry -> entry.state().isIn(group))
+                .mapToInt(entry -> entry.queue() == null ? 1 : entry.queue().count())
+                .sum();
+    }
+
+    /** The groups, in the order of tabs and summaries. */
+    public static List<State> groups() {
+        return List.of(State.RUNNING, State.STALLED, State.QUEUED, State.RESERVED, State.FINISHED);
+    }
+}

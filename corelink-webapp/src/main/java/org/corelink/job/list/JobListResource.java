@@ -1,0 +1,52 @@
+package org.corelink.job.list;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import org.corelink.api.ApiResponse;
+import org.corelink.api.Route;
+import org.corelink.api.Route.Call;
+import org.corelink.api.Snapshot;
+import org.corelink.files.WorkQueue;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.search.JobQuery;
+import org.corelink.shared.Impure;
+
+/** {@code /api/v1/jobs}: what the Jobs tab lists. */
+@Impure
+public final class JobListResource {
+    private final JobTracker tracker;
+
+    /** A longer period can have 40,000 jobs. */
+    private final WorkQueue<List<Object>, byte[]> longLists = new WorkQueue<>("job-list", "job lists");
+
+    public JobListResource(JobTracker tracker) {
+        this.tracker = tracker;
+    }
+
+    public List<Route> routes() {
+        return List.of(Route.json(JobListJson.PATH, this::jobs, "q", "period"));
+    }
+
+    private ApiResponse jobs(Call call) {
+        String reader = call.request().user();
+        String search = call.parameter("q").orElse("");
+        var _ = Call.read(() -> JobQuery.parse(search));
+        JobPeriod period = Call.read(() -> JobPeriod.of(call.parameter("period").orElse(JobPeriod.HOUR.key()))
+                .orElseThrow(() -> new IllegalArgumentException("period must be 1h, 24h, 7d or 30d")));
+        Snapshot snapshot = call.snapshot();
+        WorkQueue.Work<byte[]> list = () -> {
+            JobList all = JobList.of(tracker, period, snapshot.view(), snapshot.time());
+            return JobListJson.write(Call.read(() -> all.search(search, reader, snapshot.view())), snapshot.view());
+        };
+        try {
+            return call.answer(
+                    period == JobPeriod.HOUR
+                            ? list.run()
+                            : longLists.get(Arrays.asList(period, call.parameter("q"), reader), list));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

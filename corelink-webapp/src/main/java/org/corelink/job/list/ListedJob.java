@@ -1,0 +1,86 @@
+package org.corelink.job.list;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.corelink.cluster.NodeView;
+import org.corelink.cluster.Row;
+import org.corelink.gossip.NodeId;
+import org.corelink.job.list.JobEntry.Place;
+import org.corelink.search.SearchedJob;
+import org.corelink.search.SearchedJob.Measure;
+import org.jspecify.annotations.Nullable;
+
+/** A row of the job list as a search sees it. */
+public record ListedJob(JobEntry entry, Map<NodeId, NodeView> nodes, Instant now) implements SearchedJob {
+
+    private static final double MIB = 1 << 20;
+
+    @Override
+    public String user() {
+        return entry.user();
+    }
+
+    @Override
+    public String name() {
+        return entry.name();
+    }
+
+    @Override
+    public String shortId() {
+        return entry.facts().shortId();
+    }
+
+    @Override
+    public Stream<String> otherNames() {
+        return Stream.ofNullable(entry.status())
+                .flatMap(
+                        status -> Stream.of(status.job().program(), status.job().jobId()));
+    }
+
+    @Override
+    public Stream<String> hosts() {
+        return entry.places().stream().map(Place::host);
+    }
+
+    @Override
+    public Stream<Row> rows() {
+        return entry.places().stream()
+                .flatMap(place -> Stream.ofNullable(nodes.get(place.node()))
+                        .flatMap(node -> Stream.concat(
+                                node.state().gpus().stream()
+                                        .filter(gpu -> place.gpus().contains(gpu.index()))
+                                        .map(gpu -> new Row(node, gpu)),
+                                place.gpus().isEmpty() ? Stream.of(new Row(node, null)) : Stream.empty())));
+    }
+
+    @Override
+    public boolean isIn(String state) {
+        return entry.state().key().equals(state)
+                || entry.state().group().key().equals(state)
+                || entry.stateText().equals(state)
+                || (entry.isAllocatedRun() && JobEntry.State.ALLOCATED.key().equals(state));
+    }
+
+    @Override
+    public @Nullable Double measure(Measure measure) {
+        Number value =
+                switch (measure) {
+                    case GPUS -> entry.gpus();
+                    case UTIL -> entry.metrics().utilizationPercent();
+                    case VRAM -> entry.metrics().gpuMemoryBytes();
+                    case CPU -> entry.metrics().cpuCores();
+                    case RAM -> entry.metrics().ramBytes();
+                    case RUNTIME -> seconds(entry.queue() == null ? entry.runtime(now) : null);
+                    case WAITED -> seconds(entry.waited(now));
+                };
+        return value == null
+                ? null
+                : (Double) (value.doubleValue() / (measure == Measure.VRAM || measure == Measure.RAM ? MIB : 1));
+    }
+
+    private static @Nullable Long seconds(@Nullable Duration duration) {
+        return duration == null ? null : (Long) duration.toSeconds();
+    }
+}

@@ -1,0 +1,305 @@
+package org.corelink.job.page;
+
+import jakarta.enterprise.context.RequestScoped;
+import jakarta.faces.context.FacesContext;
+import jakarta.inject.Inject;
+import jakarta.inject.Named;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.corelink.auth.Role;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.NodeAccess;
+import org.corelink.cluster.Quantity;
+import org.corelink.console.Console;
+import org.corelink.console.ConsoleFacts;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.list.JobCells;
+import org.corelink.job.list.JobEntry;
+import org.corelink.job.list.JobEntry.Place;
+import org.corelink.job.list.JobEntry.State;
+import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobPeriod;
+import org.corelink.job.list.UnlistedNode;
+import org.corelink.job.list.UnlistedNode.Reason;
+import org.corelink.shared.Impure;
+import org.corelink.web.NodeNotices;
+import org.corelink.web.NodePage;
+import org.corelink.web.ReaderZone;
+import org.jspecify.annotations.Nullable;
+
+/** The Jobs tab. The URL has the search, the state, the period, the sort order and the page. */
+@Named
+@RequestScoped
+@Impure
+public class JobsPage {
+    private static final int PAGE_SIZE = 100;
+    private static final int NEAR_PAGES = 10;
+    private static final List<State> TABS =
+            List.of(State.RUNNING, State.STALLED, State.QUEUED, State.RESERVED, State.FINISHED, State.FAILED);
+
+    private final Console console;
+    private final HttpServletRequest request;
+    private final String boot;
+    private final ClusterView view;
+    private final JobList all;
+    private final JobList found;
+    private final List<JobEntry> shown;
+    private final String state;
+    private final JobOrder order;
+    private final int page;
+    private final JobPeriod period;
+    private final int layout;
+    private final List<Row> rows;
+    private String fault = "";
+    private String hint = "";
+
+    @Inject
+    public JobsPage(Console console, HttpServletRequest request) {
+        this.console = console;
+        this.request = request;
+        boot = console.get(ConsoleFacts.class).boot();
+        view = console.view();
+        period = JobPeriod.of(parameter("period")).orElse(JobPeriod.DAY);
+        all = JobList.of(console.get(JobTracker.class), period, view, Instant.now());
+        layout = JobFeed.layout(
+                period == JobPeriod.HOUR
+                        ? all
+                        : JobList.of(console.get(JobTracker.class), JobPeriod.HOUR, view, all.time()));
+        found = search();
+        state = TABS.stream()
+                .map(State::key)
+                .filter(parameter("state")::equals)
+                .findFirst()
+                .orElse("");
+        order = JobOrder.parse(parameter("sort"));
+        shown = found.entries().stream()
+                .filter(entry -> state.isEmpty() || entry.state().isIn(State.valueOf(state.toUpperCase(Locale.ROOT))))
+                .sorted(order.comparator(all.time()))
+                .toList();
+        String asked = parameter("page");
+        page = Math.clamp(asked.matches("[0-9]{1,6}") ? Integer.parseInt(asked) : 1, 1, pageCount());
+        ReaderZone zone = new ReaderZone(request);
+        rows = shown.stream()
+                .skip((page - 1L) * PAGE_SIZE)
+                .limit(PAGE_SIZE)
+                .map(entry -> row(entry, zone))
+                .toList();
+    }
+
+    private String parameter(String name) {
+        return Objects.requireNonNullElse(request.getParameter(name), "");
+    }
+
+    private JobList search() {
+        try {
+            JobList matches = all.search(parameter("q"), request.getRemoteUser(), view);
+            hint = matches.hints().stream().map(text -> text + ".").collect(Collectors.joining(" "));
+            return matches;
+        } catch (IllegalArgumentException e) {
+            fault = e.getMessage().replaceFirst("(?<![.?])$", ".");
+            return new JobList(all.time(), List.of(), all.unlisted(), period);
+        }
+    }
+
+    private int pageCount() {
+        return Math.max(1, Math.ceilDiv(shown.size(), PAGE_SIZE));
+    }
+
+    /** Other pages link to a job by its node, GPU and PID. If that isn't exactly one job, the link lists the node's jobs. */
+    public void answer() throws IOException {
+        if (parameter("node").isEmpty()) {
+            return;
+        }
+        List<JobEntry> matches = new JobLocation(parameter("node"), parameter("gpu"), parameter("pid")).find(shown);
+        String search = view.nodes().stream()
+                .filter(node -> node.id().value().equals(parameter("node")))
+                .findFirst()
+                .map(node -> "node:" + (node.name().contains(" ") ? '"' + node.name() + '"' : node.name()))
+                .orElse("");
+        FacesContext.getCurrentInstance()
+                .getExternalContext()
+                .redirect(matches.size() == 1 ? matches.getFirst().link() : link(search, "", "", 1));
+    }
+
+    private String link(String search, String state, String sort, int page) {
+        return link(search, state, sort, period, page);
+    }
+
+    private static String link(String search, String state, String sort, JobPeriod period, int page) {
+        String query = Stream.of(
+                        "q=" + URLEncoder.encode(search, StandardCharsets.UTF_8),
+                        "state=" + state,
+                        "sort=" + sort,
+                        "period=" + (period == JobPeriod.DAY ? "" : period.key()),
+                        "page=" + (page == 1 ? "" : page))
+                .filter(pair -> !pair.endsWith("="))
+                .collect(Collectors.joining("&"));
+        return query.isEmpty() ? "jobs" : "jobs?" + query;
+    }
+
+    /**
+     * A row of the table.
+     *
+     * @param release the reservation that the reader may release; null for none
+     */
+    public record Row(
+            JobEntry entry,
+            JobCells cells,
+            String detail,
+            String styleClass,
+            String placeLink,
+            String placeHint,
+            @Nullable Place release) {}
+
+    private Row row(JobEntry entry, ReaderZone zone) {
+        boolean isOwn = entry.isOf(request.getRemoteUser());
+        boolean mayRelease =
+                entry.state() == State.RESERVED && (isOwn || request.isUserInRole(Role.OPERATOR.roleName()));
+        return new Row(
+                entry,
+                JobCells.of(entry, all.time()),
+                entry.describe(time -> String.valueOf(zone.localise(Quantity.time(time)))),
+                "job-"
+                        + (entry.facts().isResultUnknown() || entry.facts().isSuspended()
+                                        ? State.STOPPED
+                                        : entry.state())
+                                .key()
+                        + (isOwn ? " mine" : ""),
+                entry.places().size() == 1
+                        ? NodePage.address(entry.places().getFirst().node())
+                        : entry.link(),
+                entry.places().stream().map(Place::host).collect(Collectors.joining(", ")),
+                mayRelease ? entry.places().getFirst() : null);
+    }
+
+    public List<Row> getRows() {
+        return rows;
+    }
+
+    public record Link(String key, String text, String href, boolean current) {}
+
+    /** A tab for all rows and one for each group, with the number that match the search. */
+    public List<Link> getTabs() {
+        int total = JobList.groups().stream().mapToInt(found::count).sum();
+        return Stream.concat(
+                        Stream.of(tab("", total)), TABS.stream().map(group -> tab(group.key(), found.count(group))))
+                .toList();
+    }
+
+    private Link tab(String key, int count) {
+        return new Link(
+                key.isEmpty() ? "all" : key,
+                Quantity.count(count),
+                link(getSearch(), key, order.text(), 1),
+                key.equals(state));
+    }
+
+    public List<Link> getPeriods() {
+        return Stream.of(JobPeriod.values())
+                .map(each -> new Link(
+                        each.key(), each.text(), link(getSearch(), state, order.text(), each, 1), each == period))
+                .toList();
+    }
+
+    /** On the tab of failed jobs, those that may have failed too; null if there are none. */
+    public @Nullable Link getUnknownResults() {
+        long count = found.entries().stream()
+                .filter(entry -> entry.facts().isResultUnknown())
+                .count();
+        return count == 0 || !state.equals(State.FAILED.key())
+                ? null
+                : new Link("", Quantity.count(count), link((getSearch() + " ended").strip(), "", "", 1), false);
+    }
+
+    public JobPeriod getPeriod() {
+        return period;
+    }
+
+    /** The link of a column header. Its text is the present sort direction. */
+    public Link header(String column) {
+        return new Link(column, order.direction(column), link(getSearch(), state, order.next(column), 1), false);
+    }
+
+    /** The first and last page, and those near the current one; empty if everything fits on one. */
+    public List<Link> getPages() {
+        return IntStream.rangeClosed(1, pageCount() == 1 ? 0 : pageCount())
+                .filter(number -> number == 1 || number == pageCount() || Math.abs(number - page) <= NEAR_PAGES)
+                .mapToObj(number -> new Link(
+                        "", Integer.toString(number), link(getSearch(), state, order.text(), number), number == page))
+                .toList();
+    }
+
+    /** Nodes whose jobs are missing for the same reason. */
+    public record Notice(Reason reason, List<Link> nodes) {}
+
+    public List<Notice> getNotices() {
+        return all.unlisted().stream()
+                .collect(Collectors.groupingBy(
+                        UnlistedNode::reason, Collectors.mapping(this::ownPage, Collectors.toList())))
+                .entrySet()
+                .stream()
+                .map(group -> new Notice(group.getKey(), group.getValue()))
+                .sorted(Comparator.comparing(Notice::reason))
+                .toList();
+    }
+
+    private Link ownPage(UnlistedNode node) {
+        String href = view.node(node.node())
+                .filter(known -> !known.self())
+                .flatMap(known -> NodeAccess.ownPage(known, NodeNotices.visit(console, request)))
+                .orElse(NodePage.address(node.node()));
+        return new Link("", node.host(), href, false);
+    }
+
+    /** The key of the text for a table without rows. */
+    public String getEmptyText() {
+        if (!getSearch().isBlank()) {
+            return fault.isEmpty() ? "empty.search" : "empty.invalid";
+        }
+        return "empty."
+                + Optional.of(state)
+                        .filter(key -> !key.isEmpty())
+                        .orElse(all.unlisted().isEmpty() ? "all" : "visible");
+    }
+
+    public String getSearch() {
+        return parameter("q");
+    }
+
+    public String getState() {
+        return state;
+    }
+
+    public String getSort() {
+        return order.text();
+    }
+
+    /** Why the search is invalid, or may not mean what the reader expects. */
+    public String getFault() {
+        return fault.isEmpty() ? hint : fault;
+    }
+
+    public String getBoot() {
+        return boot;
+    }
+
+    public int getLayout() {
+        return layout;
+    }
+
+    /** Whether changing values can change the rows or their order. */
+    public boolean isOrderedByValues() {
+        return order.isByValues() || getSearch().chars().anyMatch(c -> "<>=:".indexOf(c) >= 0);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.job.page;
+
+import org.jspecify.annotations.NullMarked;

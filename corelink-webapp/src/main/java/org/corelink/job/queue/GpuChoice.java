@@ -1,0 +1,22 @@
+package org.corelink.job.queue;
+
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.FreeGpu;
+import org.corelink.gpu.Gpu;
+
+/** Which GPUs a command can use. */
+@FunctionalInterface
+public interface GpuChoice {
+    /** Whether a GPU, or a part of one, is suitable. */
+    boolean accepts(Gpu gpu);
+
+    /** Whether it is free, busy or unknown. */
+    default Availability availability(Gpu gpu) {
+        return FreeGpu.availability(gpu, Availability.FREE);
+    }
+
+    /** How much the GPU needs attention; the command gets a healthy one first. */
+    default int severity(Gpu gpu) {
+        return 0;
+    }
+}

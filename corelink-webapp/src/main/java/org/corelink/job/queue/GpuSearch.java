@@ -1,0 +1,89 @@
+package org.corelink.job.queue;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.Column;
+import org.corelink.cluster.NodeView;
+import org.corelink.cluster.Row;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
+import org.corelink.gpu.Gpu;
+import org.corelink.gpu.GpuMetric;
+import org.corelink.gpu.host.GpuVendor;
+import org.corelink.search.Query;
+import org.corelink.search.SearchContext;
+
+/** Chooses GPUs of this node by a search. */
+public record GpuSearch(Query query, String user, Supplier<ClusterView> view) implements GpuChoice {
+    /** Columns whose values can differ as soon as a GPU is unused. */
+    private static final Set<Column> CHANGING = Set.of(
+            Column.TEMPERATURE,
+            Column.POWER,
+            Column.FAN,
+            Column.CLOCK,
+            Column.CPU,
+            Column.RAM,
+            Column.UPTIME,
+            Column.FREE);
+
+    @Override
+    public boolean accepts(Gpu gpu) {
+        return view.get().self().stream().anyMatch(node -> matches(node, gpu));
+    }
+
+    @Override
+    public Availability availability(Gpu gpu) {
+        return view.get().self().map(node -> node.availability(gpu)).orElse(Availability.of(Reason.NO_DATA));
+    }
+
+    @Override
+    public int severity(Gpu gpu) {
+        return view.get().self().map(node -> new Row(node, gpu).severity()).orElse(0);
+    }
+
+    private boolean matches(NodeView node, Gpu gpu) {
+        return matches(query, node, gpu);
+    }
+
+    private boolean matches(Query query, NodeView node, Gpu gpu) {
+        return query.at(new SearchContext(System.nanoTime(), user)).test(new Row(node, gpu));
+    }
+
+    /** How many free GPUs of a node match, and can be used together. */
+    public long free(NodeView node) {
+        return together(node.state().gpus(), gpu -> node.isFree(gpu) && matches(node, gpu));
+    }
+
+    private static long together(List<Gpu> gpus, Predicate<Gpu> isSuitable) {
+        List<Gpu> suitable = gpus.stream().filter(isSuitable).toList();
+        return GpuVendor.together(suitable).stream().mapToLong(List::size).max().orElse(0);
+    }
+
+    /** How many GPUs of a node can match as soon as they are unused, and be used together. */
+    public long possible(NodeView node) {
+        Query lasting = query.without(CHANGING);
+        List<Gpu> parts = node.state().gpus().stream()
+                .flatMap(gpu -> gpu.parts().stream())
+                .toList();
+        long found = together(parts, gpu -> matches(lasting, node, unused(gpu)));
+        // A search for more than a part has finds the whole GPU.
+        return found == 0 ? together(node.state().gpus(), gpu -> matches(lasting, node, unused(gpu))) : found;
+    }
+
+    /** Whether the GPU, or a part of it, can match as soon as it is unused. */
+    public boolean couldMatch(NodeView node, Gpu gpu) {
+        Query lasting = query.without(CHANGING);
+        return Stream.concat(Stream.of(gpu), gpu.parts().stream())
+                .anyMatch(each -> matches(lasting, node, unused(each)));
+    }
+
+    private static Gpu unused(Gpu gpu) {
+        Integer total = gpu.reading().memoryTotalMiB();
+        Gpu unused = gpu.withoutReading().with(GpuMetric.UTILIZATION, 0).with(GpuMetric.MEMORY_USED, 0);
+        return (total == null ? unused : unused.with(GpuMetric.MEMORY_TOTAL, total)).withFree(true);
+    }
+}

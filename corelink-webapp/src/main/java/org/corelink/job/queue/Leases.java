@@ -1,0 +1,345 @@
+package org.corelink.job.queue;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
+import org.corelink.gpu.Gpu;
+import org.corelink.job.QueueOrder;
+import org.corelink.linux.RunningProcess;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.node.reservation.Reservations;
+import org.jspecify.annotations.Nullable;
+
+/** The programs that have GPUs of this node, and the requests that wait for GPUs, in order. For one thread at a time. */
+final class Leases {
+    /** For so long, smaller requests can pass one that waits. */
+    private static final Duration PASSED = Duration.ofMinutes(10);
+
+    /** For so long, a GPU counts as busy after its last use. If a program has returned it, its newest reading decides. */
+    private static final Duration RETURNED = Duration.ofSeconds(90);
+
+    /** How long the search for a job's remaining processes waits for a sample of the GPUs. Without a limit, a lost GPU would block reboots. */
+    private static final Duration SAMPLE_TIMEOUT = Duration.ofMinutes(1);
+
+    /** How long a stored request keeps the GPUs of its turn. Its command normally reconnects within a second, but may be blocked on its terminal. */
+    private static final Duration RECONNECT_TIMEOUT = Duration.ofMinutes(2);
+
+    private final LeaseFile file;
+    private final Programs programs;
+    private final List<Lease> held;
+    private final RequestQueue queue = new RequestQueue();
+
+    /** Searches for what programs have left running, by their last known process. */
+    private final Map<RunningProcess, CompletableFuture<Optional<RunningProcess>>> searches = new HashMap<>();
+
+    /** When programs have returned GPUs, by index. */
+    private final Map<Integer, Duration> returned = new HashMap<>();
+
+    /** Since when the samples lack one of a job's GPUs, as after a restart of the server. */
+    private final Map<RunningProcess, Duration> unsampledSince = new HashMap<>();
+
+    private volatile Map<String, RunningProcess> holders = Map.of();
+    private boolean isUnsaved;
+    private Duration reconnectDeadline = Duration.ZERO;
+
+    Leases(Path data, Programs programs) {
+        this.programs = programs;
+        file = new LeaseFile(data, programs.boot());
+        held = new ArrayList<>(file.load());
+        updateHolders();
+    }
+
+    private void store() {
+        updateHolders();
+        isUnsaved = !file.store(held);
+    }
+
+    private void updateHolders() {
+        holders = held.stream().collect(Collectors.toUnmodifiableMap(Lease::run, Lease::process, (first, _) -> first));
+    }
+
+    /** Any thread. */
+    Map<String, RunningProcess> holders() {
+        return holders;
+    }
+
+    /** A write can have failed because the disk was full. */
+    void retryStore() {
+        if (isUnsaved) {
+            store();
+        }
+    }
+
+    /** The GPUs of all programs. */
+    List<Reservation> reservations() {
+        return held.stream().map(Lease::reservation).toList();
+    }
+
+    /** The programs that have one of these GPUs. */
+    List<Lease> of(List<Integer> gpus) {
+        return held.stream().filter(lease -> lease.reservation().hasAny(gpus)).toList();
+    }
+
+    /** The GPUs of a request; empty if it waits. */
+    Optional<Lease> of(GpuRequest request) {
+        return held.stream()
+                .filter(lease -> lease.process().equals(request.process()))
+                .findFirst();
+    }
+
+    /** See {@link RequestQueue#restore}. */
+    void restore(QueueOrder order, List<GpuRequest> stored, List<String> starts, Moment now) {
+        queue.restore(order, stored, starts);
+        reconnectDeadline = now.uptime().plus(RECONNECT_TIMEOUT);
+    }
+
+    QueueReading reading() {
+        return queue.reading();
+    }
+
+    Set<RunningProcess> absent() {
+        return queue.absent();
+    }
+
+    Collection<GpuRequest> unsorted() {
+        return queue.unsorted();
+    }
+
+    /** Adds a request to the line. A program that asks again returns its GPUs. */
+    void add(GpuRequest request, Moment now) {
+        end(of(request).stream().toList(), now);
+        queue.add(request);
+    }
+
+    void remove(RunningProcess process) {
+        queue.remove(process);
+    }
+
+    /** Whether no program has GPUs, waits for GPUs, or has just returned GPUs. */
+    boolean isEmpty() {
+        return held.isEmpty() && queue.isEmpty() && returned.isEmpty();
+    }
+
+    /** Requests that wait, the next one first. */
+    List<GpuRequest> line() {
+        return queue.sorted();
+    }
+
+    private Set<Long> waiting() {
+        return queue.unsorted().stream()
+                .flatMap(request -> Stream.concat(Stream.of(request.process()), Stream.ofNullable(request.wrapper())))
+                .map(RunningProcess::pid)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Ends leases whose program or time has ended.
+     *
+     * @param gpus of this node
+     */
+    void endOld(List<Gpu> gpus, Moment now) {
+        held.replaceAll(lease -> lease.at(now));
+        unsampledSince.keySet().retainAll(held.stream().map(Lease::process).toList());
+        for (Lease lease : List.copyOf(held)) {
+            boolean canSearch = canSearch(lease, gpus, now);
+            if (lease.isOver(now)) {
+                end(List.of(lease), now);
+            } else if (programs.isRunning(lease.process())) {
+                if (!queue.isEmpty()) {
+                    programs.watch(lease.process());
+                }
+            } else if (canSearch) {
+                CompletableFuture<Optional<RunningProcess>> search =
+                        searches.computeIfAbsent(lease.process(), _ -> programs.successor(lease, gpus, waiting()));
+                if (search.isDone()) {
+                    searches.remove(lease.process());
+                    proceed(lease, search, now);
+                }
+            }
+        }
+    }
+
+    /** Containers are only recognized by the GPUs that they were given. */
+    private boolean canSearch(Lease lease, List<Gpu> gpus, Moment now) {
+        if (gpus.stream()
+                .map(Gpu::index)
+                .toList()
+                .containsAll(lease.reservation().gpus())) {
+            unsampledSince.remove(lease.process());
+            return true;
+        }
+        Duration since = unsampledSince.computeIfAbsent(lease.process(), _ -> now.uptime());
+        return since.plus(SAMPLE_TIMEOUT).compareTo(now.uptime()) <= 0;
+    }
+
+    /** After a failure, the next look searches again. */
+    private void proceed(Lease lease, CompletableFuture<Optional<RunningProcess>> search, Moment now) {
+        if (search.isCompletedExceptionally()) {
+            return;
+        }
+        RunningProcess next = search.join().orElse(null);
+        if (next == null) {
+            end(List.of(lease), now);
+        } else {
+
+            held.set(held.indexOf(lease), lease.continuedBy(next));
+            store();
+        }
+    }
+
+    private void end(List<Lease> old, Moment now) {
+        if (!old.isEmpty()) {
+            old.forEach(lease -> lease.reservation().gpus().forEach(gpu -> returned.put(gpu, now.uptime())));
+            held.removeAll(old);
+            store();
+        }
+    }
+
+    /** Whether a GPU was returned after that reading, so that its state is still unknown. */
+    boolean isOlderThanAnEnd(Duration read) {
+        return returned.values().stream().anyMatch(end -> end.compareTo(read) >= 0);
+    }
+
+    /**
+     * What is known of the node when GPUs are given.
+     *
+     * @param gpus their newest reading
+     * @param read when that was, after the start of the host
+     * @param reserved by users and jobs, without those of {@link #reservations}
+     * @param restart since when the node waits for a restart, which has a place in the line; null if it does not
+     */
+    record Offer(
+            List<Gpu> gpus,
+            Duration read,
+            Reservations reserved,
+            @Nullable Duration restart) {}
+
+    /** Gives GPUs to the requests whose turn it is. */
+    void assign(Offer offer, Moment now) {
+        returned.values().removeIf(time -> time.plus(RETURNED).compareTo(now.uptime()) < 0);
+        List<Gpu> left = offer.gpus.stream()
+                .flatMap(gpu -> gpu.parts().stream())
+                .filter(gpu -> held.stream().noneMatch(lease -> lease.has(gpu)))
+                .collect(Collectors.toCollection(ArrayList::new));
+        queue.setHeld(gpusByUser(offer.gpus));
+        // A sweep has thousands of equal requests.
+        Set<List<Object>> unsatisfied = new HashSet<>();
+        for (GpuRequest request : left.isEmpty() ? List.<GpuRequest>of() : line()) {
+            List<Object> kind = List.of(request.user(), request.count(), request.choice());
+            if (left.isEmpty()) {
+                break;
+            }
+            if (unsatisfied.contains(kind)
+                    || (offer.restart != null && request.since().compareTo(offer.restart) > 0)) {
+                continue;
+            }
+            List<Gpu> suitable = suitable(
+                    request,
+                    left.stream().filter(gpu -> isUsable(gpu, offer, request)).toList(),
+                    offer);
+            if (suitable.isEmpty()) {
+                unsatisfied.add(kind);
+            } else if (canStart(request, now) && !give(request, suitable, left, offer, now)) {
+                unsatisfied.add(kind);
+            }
+        }
+        queue.setHeld(gpusByUser(offer.gpus));
+    }
+
+    /** Those of {@code corelink run}, and others on which a user has a job. */
+    private Map<String, Integer> gpusByUser(List<Gpu> gpus) {
+        Map<String, Integer> counts = new HashMap<>();
+        for (Gpu gpu : queue.isEmpty()
+                ? List.<Gpu>of()
+                : gpus.stream().flatMap(each -> each.parts().stream()).toList()) {
+            // The sample can still list the processes of a job that has just returned the GPU.
+            Stream<@Nullable String> others = returned.containsKey(gpu.index())
+                    ? Stream.empty()
+                    : gpu.reading().jobs().map(process -> process.owner().user());
+            Stream.concat(
+                            held.stream()
+                                    .filter(lease -> lease.has(gpu))
+                                    .map(lease -> lease.reservation().user()),
+                            others)
+                    .filter(Objects::nonNull)
+                    .distinct()
+                    .forEach(user -> counts.merge(user, 1, Integer::sum));
+        }
+        return counts;
+    }
+
+    /** Any other request keeps its position, but blocks nobody. */
+    private boolean canStart(GpuRequest request, Moment now) {
+        boolean isExpected = !queue.absent().contains(request.process())
+                || (now.uptime().compareTo(reconnectDeadline) < 0 && programs.isRunning(request.process()));
+        return isExpected && !programs.isSuspended(request.process());
+    }
+
+    /** Takes what the request gets or keeps from {@code left}. Returns whether that was enough. */
+    private boolean give(GpuRequest request, List<Gpu> suitable, List<Gpu> left, Offer offer, Moment now) {
+        if (queue.absent().contains(request.process())) {
+            // Only its command knows which GPUs it can use.
+            left.removeAll(suitable);
+            return false;
+        }
+        // The own reserved GPUs first, so that the others stay free.
+        Optional<List<Gpu>> chosen = new GpuSelection(
+                        offer.gpus, gpu -> !offer.reserved.on(gpu.index()).isEmpty(), request.choice()::severity)
+                .pick(suitable, request.count());
+        if (chosen.isPresent()) {
+            Lease lease = request.on(chosen.get(), now);
+            left.removeIf(lease::has);
+            queue.remove(request.process());
+            queue.onStart(request.user());
+            held.add(lease);
+            store();
+        } else if (request.since().plus(PASSED).compareTo(now.uptime()) < 0) {
+            left.removeAll(suitable);
+            queue.onCollecting(request);
+        }
+        return chosen.isPresent();
+    }
+
+    /** The usable GPUs that a request can have. A divided GPU is only given as a whole if none of its parts can match. */
+    private static List<Gpu> suitable(GpuRequest request, List<Gpu> usable, Offer offer) {
+        boolean isForWhole =
+                offer.gpus.stream().flatMap(gpu -> gpu.parts().stream()).noneMatch(request.choice()::accepts);
+        List<Gpu> all = isForWhole
+                ? offer.gpus.stream()
+                        .filter(gpu -> !gpu.parts().isEmpty() && usable.containsAll(gpu.parts()))
+                        .toList()
+                : usable;
+        return all.stream().filter(request.choice()::accepts).toList();
+    }
+
+    /**
+     * Whether the GPU is free for this request. That differs from "free" in two ways: a user may take their own reserved GPUs, and nobody
+     * waits for a quiet minute if the last use was the user's own or that of a job that has returned the GPU.
+     */
+    private boolean isUsable(Gpu gpu, Offer offer, GpuRequest request) {
+        List<Reservation> reserved = offer.reserved.on(gpu.index());
+        Duration end = returned.get(gpu.index());
+        // An older reading does not show whether the memory is free again.
+        boolean isOutdated = end != null && end.compareTo(offer.read) >= 0;
+        if (isOutdated
+                || reserved.stream().anyMatch(each -> each.job() || !each.user().equals(request.user()))) {
+            return false;
+        }
+        // The reservations of the offer are newer than the published ones.
+        Availability availability = request.choice().availability(gpu).withoutReservations();
+        return (reserved.isEmpty() && end == null ? availability : availability.without(Reason.RECENT_USE)).isFree();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.job.queue;
+
+import org.jspecify.annotations.NullMarked;

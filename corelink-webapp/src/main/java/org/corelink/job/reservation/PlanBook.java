@@ -1,0 +1,120 @@
+package org.corelink.job.reservation;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.corelink.files.StateFile;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.node.reservation.ReservationAnswer;
+import org.corelink.node.reservation.ReservationRequest;
+
+/** The reservations of this node that begin later. Any thread. */
+final class PlanBook {
+    static final String FILE = "planned-reservations";
+
+    /** All of them fit into a heartbeat. */
+    static final int MOST = 6;
+
+    private static final int MAX_BYTES = 1 << 16;
+
+    /** Stores the lines of all plans, and returns whether it could. */
+    private final Predicate<String> file;
+
+    // Guarded by this.
+    private List<Plan> plans;
+
+    PlanBook(Path data) {
+        StateFile stored =
+                new StateFile(data.resolve(FILE), MAX_BYTES, "future reservations will be lost when CoreLink restarts");
+        file = stored::write;
+        List<String> lines = stored.read().lines().toList();
+        plans = lines.stream().flatMap(line -> Plan.read(line).stream()).toList();
+        stored.reportDamage(lines.size() - plans.size());
+    }
+
+    /** The plans of a simulated node, which are not stored. */
+    PlanBook(List<Plan> first) {
+        file = _ -> true;
+        plans = first;
+    }
+
+    synchronized List<Plan> plans() {
+        return plans;
+    }
+
+    /** Whether the GPUs of a request are planned for another person before it would end. */
+    synchronized boolean excludes(ReservationRequest request, Instant now) {
+        Instant end = now.plus(Duration.ofMinutes(request.minutes()));
+        return plans.stream().anyMatch(plan -> plan.excludes(request.user(), request.gpus(), now, end));
+    }
+
+    /**
+     * Plans a reservation.
+     *
+     * @param current reservations that hold now
+     */
+    synchronized ReservationAnswer add(Plan plan, List<Integer> present, List<Reservation> current) {
+        if (!present.containsAll(plan.gpus())) {
+            return ReservationAnswer.UNKNOWN_GPU;
+        }
+        boolean isReserved = current.stream()
+                .filter(each -> each.hasAny(plan.gpus()) && !each.user().equals(plan.user()))
+                .anyMatch(each -> each.end() != null && each.end().isAfter(plan.start()));
+        if (isReserved
+                || plans.stream().anyMatch(each -> each.excludes(plan.user(), plan.gpus(), plan.start(), plan.end()))) {
+            return ReservationAnswer.TAKEN;
+        }
+        List<Plan> next = new ArrayList<>(plans);
+        next.removeIf(each -> each.user().equals(plan.user())
+                && each.gpus().equals(plan.gpus())
+                && each.start().equals(plan.start()));
+        next.add(plan);
+        return next.size() > MOST ? ReservationAnswer.TOO_MANY : store(next);
+    }
+
+    /** Cancels the plan with this start on these GPUs. */
+    synchronized ReservationAnswer cancel(ReservationRequest request, Instant start, boolean isOperator) {
+        List<Plan> found = plans.stream()
+                .filter(plan -> plan.start().equals(start) && plan.gpus().equals(request.gpus()))
+                .toList();
+        if (found.isEmpty()) {
+            return ReservationAnswer.NOTHING;
+        }
+        if (!isOperator && !found.stream().allMatch(plan -> plan.user().equals(request.user()))) {
+            return ReservationAnswer.DENIED;
+        }
+        return store(plans.stream().filter(plan -> !found.contains(plan)).toList());
+    }
+
+    /**
+     * Begins the plans whose time has come. A GPU that a program still has is reserved as soon as the program ends.
+     *
+     * @param reserve reserves GPUs now
+     * @return whether anything is different now
+     */
+    synchronized boolean look(Instant now, Function<ReservationRequest, ReservationAnswer> reserve) {
+        List<Plan> left = plans.stream()
+                .filter(plan -> plan.start().isAfter(now)
+                        || (plan.end().isAfter(now) && reserve.apply(plan.request(now)) != ReservationAnswer.DONE))
+                .toList();
+        boolean isChanged = left.size() < plans.size();
+        if (isChanged) {
+            store(left);
+            plans = left;
+        }
+        return isChanged;
+    }
+
+    private ReservationAnswer store(List<Plan> next) {
+        if (!file.test(next.stream().map(plan -> plan.line() + "\n").collect(Collectors.joining()))) {
+            return ReservationAnswer.FAILED;
+        }
+        plans = List.copyOf(next);
+        return ReservationAnswer.DONE;
+    }
+}

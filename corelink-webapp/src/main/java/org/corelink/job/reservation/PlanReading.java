@@ -1,0 +1,87 @@
+package org.corelink.job.reservation;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.cluster.NodeView;
+import org.corelink.gossip.NodeId;
+import org.corelink.node.Section;
+import org.corelink.node.reservation.ReservationReading.Question;
+import org.corelink.node.reservation.ReservationRequest;
+import org.corelink.shared.PrintableText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Section 2 of the payload: queued commands, and reservations that start later. It's UTF-8 text with up to three kinds of lines, in this
+ * order:
+ *
+ * <ol>
+ *   <li>{@code ?NODE NUMBER MINUTES PLAN} asks another node for a later reservation: its ID, the request number and the duration. These
+ *       requests don't use the field {@code ask}, because earlier releases would reserve the GPUs immediately.
+ *   <li>{@code !USER} names the user of a queued command, for the first four in the queue.
+ *   <li>{@code PLAN} is a reservation on this node that starts later.
+ * </ol>
+ *
+ * <p>PLAN has tab-separated fields: GPU indexes such as {@code 0,1}, start and end in seconds since 1970, user and note.
+ *
+ * @param waiting users of commands that wait, the next one first
+ * @param question for another node, whose booking has a start; null for none
+ * @param start of that booking
+ */
+public record PlanReading(
+        List<Plan> plans,
+        List<String> waiting,
+        @Nullable Question question,
+        @Nullable Instant start) {
+    private static final String WAITING = "!";
+    private static final int MOST_WAITING = 4;
+    private static final int MAX_USER = 32;
+
+    static final PlanReading NONE = new PlanReading(List.of(), List.of(), null, null);
+
+    public static final Section<PlanReading> SECTION = new Section<>(2, PlanReading::write, PlanReading::read);
+
+    /** Of a node; nothing if it is older. */
+    static PlanReading of(NodeView node) {
+        return node.state().host().sections().get(SECTION).orElse(NONE);
+    }
+
+    private byte[] write() {
+        Stream<String> asked = question == null || start == null
+                ? Stream.empty()
+                : Stream.of("?" + question.node() + " " + question.number() + " "
+                        + question.request().minutes() + " "
+                        + Plan.of(question.request(), start).line());
+        return Stream.of(
+                        asked,
+                        waiting.stream().limit(MOST_WAITING).map(user -> WAITING + user),
+                        plans.stream().map(Plan::line))
+                .flatMap(lines -> lines)
+                .collect(Collectors.joining("\n"))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static PlanReading read(byte[] bytes) {
+        List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
+        List<Plan> plans =
+                lines.stream().flatMap(line -> Plan.read(line).stream()).toList();
+        List<String> waiting = lines.stream()
+                .filter(line -> line.startsWith(WAITING))
+                .map(line -> PrintableText.clean(line.substring(WAITING.length()), MAX_USER))
+                .toList();
+        Optional<String> asked =
+                lines.stream().filter(line -> line.startsWith("?")).findFirst();
+        if (asked.isEmpty()) {
+            return new PlanReading(plans, waiting, null, null);
+        }
+        String[] words = asked.get().substring(1).split(" ", 4);
+        Plan plan = Plan.read(words[3]).orElseThrow();
+        ReservationRequest request =
+                new ReservationRequest(plan.gpus(), plan.user(), Integer.parseInt(words[2]), plan.purpose());
+        return new PlanReading(
+                plans, waiting, new Question(new NodeId(words[0]), Integer.parseInt(words[1]), request), plan.start());
+    }
+}

@@ -1,0 +1,254 @@
+package org.corelink.job.reservation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.NodeView;
+import org.corelink.gpu.Gpu;
+import org.corelink.job.queue.GpuSearch;
+import org.corelink.job.reservation.ReservationControl.Result;
+import org.corelink.local.CommandArguments;
+import org.corelink.local.CommandException;
+import org.corelink.local.LocalReply;
+import org.corelink.local.LocalRequest;
+import org.corelink.local.TerminalTime;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.search.Query;
+import org.corelink.search.Query.QueryResult;
+import org.corelink.search.SearchContext;
+import org.corelink.shared.JsonFields;
+
+/** One call of {@code corelink reserve}. */
+final class ReserveAction {
+    private static final String VERB = "reserve";
+
+    private final ReservationDesk desk;
+    private final LocalRequest request;
+    private final ReserveOptions options;
+    private final TerminalTime time;
+    private final ClusterView view;
+    private final GpuPicker picker;
+
+    private ReserveAction(
+            ReservationDesk desk, LocalRequest request, ReserveOptions options, TerminalTime time, long nowNanos)
+            throws CommandException {
+        this.desk = desk;
+        this.request = request;
+        this.options = options;
+        this.time = time;
+        view = desk.view();
+        Query query =
+                switch (Query.parse(options.search(), view)) {
+                    case QueryResult.Understood(Query understood) -> understood;
+                    case QueryResult.Misunderstood(String message, int _) -> throw CommandException.usage(message);
+                };
+        picker = new GpuPicker(
+                booking(List.of(0)),
+                query,
+                time.now(),
+                new SearchContext(nowNanos, request.caller().person()));
+    }
+
+    static LocalReply run(
+            ReservationDesk desk, LocalRequest request, CommandArguments arguments, Instant now, long nowNanos)
+            throws CommandException, InterruptedException {
+        TerminalTime time = new TerminalTime(now, request.terminal().zone());
+        return new ReserveAction(desk, request, ReserveOptions.of(arguments, now, time.zone()), time, nowNanos)
+                .reserve();
+    }
+
+    private LocalReply reserve() throws CommandException, InterruptedException {
+        NodeView self = view.self()
+                .filter(node -> node.state().hasReadGpus())
+                .orElseThrow(() -> new CommandException(
+                        CommandException.FAILED,
+                        "CoreLink hasn't read this node's GPUs yet. Try again in a few seconds."));
+        NodeView asked =
+                options.node().isPresent() ? NodeNames.find(view, options.node().get()) : self;
+        NodeNames.requireReachable(desk, asked, VERB, request.arguments());
+        if (!options.gpus().isEmpty()) {
+            return submit(asked, options.gpus());
+        }
+        List<NodeView> nodes = options.node().isPresent()
+                ? List.of(asked)
+                : view.nodes().stream().filter(desk::canReach).toList();
+        NodeView node = picker.candidates(nodes, options.count()).stream()
+                .findFirst()
+                .orElseThrow(() -> notEnough(asked, nodes));
+        return submit(
+                node,
+                picker.pick(node, options.count()).stream().map(Gpu::index).toList());
+    }
+
+    private Booking booking(List<Integer> gpus) throws CommandException {
+        try {
+            return TypedRequest.parse(
+                    request.caller().person(),
+                    gpus.stream().map(String::valueOf).collect(Collectors.joining(",")),
+                    options.period(),
+                    options.note(),
+                    time.now());
+        } catch (IllegalArgumentException e) {
+            throw CommandException.usage(e.getMessage() + ".");
+        }
+    }
+
+    private LocalReply submit(NodeView node, List<Integer> gpus) throws CommandException, InterruptedException {
+        Booking booking = booking(gpus);
+        Result result = desk.submit(node, booking, request.caller().isRoot(), time);
+        if (!result.isDone()) {
+            throw new CommandException(CommandException.FAILED, result.text() + freeInstead(node, gpus));
+        }
+        desk.await(node, shown -> isShown(shown, booking));
+        Instant end = Objects.requireNonNullElse(booking.start(), time.now())
+                .plus(Duration.ofMinutes(booking.request().minutes()))
+                .truncatedTo(ChronoUnit.SECONDS);
+        HeldGpus held = new HeldGpus(
+                node,
+                booking.request().gpus(),
+                booking.request().user(),
+                booking.start(),
+                end,
+                booking.request().purpose());
+        return new LocalReply(
+                0,
+                options.json() ? json(held) : text(held),
+                ReservationMessages.otherUsers(node, booking.request()).strip());
+    }
+
+    private static boolean isShown(NodeView node, Booking booking) {
+        List<Integer> gpus = booking.request().gpus();
+        return booking.start() == null
+                ? gpus.stream()
+                        .allMatch(gpu ->
+                                node.state().host().reservations().of(gpu).isPresent())
+                : PlanReading.of(node).plans().stream()
+                        .anyMatch(
+                                plan -> plan.gpus().equals(gpus) && plan.start().equals(booking.start()));
+    }
+
+    /** Other GPUs of the node that would do, after the named ones were refused. */
+    private String freeInstead(NodeView node, List<Integer> refused) {
+        List<Gpu> available = picker.available(node);
+        boolean isAboutGpus = !available.stream().map(Gpu::index).toList().containsAll(refused);
+        return isAboutGpus && available.size() >= refused.size()
+                ? "\nOther GPUs on " + node.name() + " are free. Use -n " + refused.size() + " instead of --gpu."
+                : "";
+    }
+
+    private String text(HeldGpus held) {
+        return """
+            Reserved %s.
+
+              %s
+
+            That opens a shell with these GPUs. Any corelink run on %s uses your reserved GPUs first.
+            To change the end: corelink reserve %s%s --until TIME
+            To release early:  %s\
+            """.formatted(
+                        held.describe(time),
+                        held.node().self()
+                                ? HeldGpus.runCommand(held.node(), held.gpus())
+                                : HeldGpus.shellCommand(held.node(), held.gpus()),
+                        held.node().name(),
+                        held.options(),
+                        held.start() == null ? "" : " --from " + held.start(),
+                        held.releaseCommand());
+    }
+
+    private static String json(HeldGpus held) {
+        return JsonFields.toText(json -> {
+            held.write(json);
+            json.text("ssh", NodeNames.ssh(held.node()))
+                    .object(
+                            "environment",
+                            variables -> HeldGpus.environment(held.node(), held.gpus())
+                                    .forEach(variables::text));
+        });
+    }
+
+    /** Says what stands in the way on the node that was asked or comes closest, and names the best alternative. */
+    private CommandException notEnough(NodeView asked, List<NodeView> tried) {
+        int count = options.count();
+        boolean exists = tried.stream()
+                .anyMatch(node -> node.state().gpus().stream()
+                                .filter(gpu -> picker.suits(node, gpu))
+                                .count()
+                        >= count);
+        NodeView closest = tried.stream()
+                .max(Comparator.comparingInt(
+                                (NodeView node) -> picker.available(node).size())
+                        .thenComparing(node -> node.equals(asked)))
+                .orElse(asked);
+        int free = picker.available(closest).size();
+        String wanted = count
+                + (exists ? " free" : "")
+                + (count == 1 ? " GPU" : " GPUs")
+                + (options.search().isEmpty() ? "" : " matching '" + options.search() + "'");
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                tried.size() == 1
+                        ? closest.name() + " doesn't have " + wanted + " (" + free + " of "
+                                + closest.state().gpus().size() + " available)."
+                        : "No node has " + wanted + "."
+                                + (free == 0 ? "" : " Closest: " + closest.name() + " (" + free + " free)."));
+        if (exists) {
+            lines.addAll(obstacles(closest));
+        }
+        alternative(closest, free, exists).ifPresent(lines::add);
+        return new CommandException(
+                exists ? CommandException.NONE_FREE : CommandException.TOO_MANY, String.join("\n", lines));
+    }
+
+    private List<String> obstacles(NodeView node) {
+        List<String> lines = new ArrayList<>(
+                new GpuHolders(node, time, true, _ -> Optional.empty()).describe(gpu -> picker.suits(node, gpu)));
+        node.state().gpus().stream()
+                .flatMap(gpu -> picker.conflicts(node, gpu))
+                .distinct()
+                .forEach(plan -> lines.add(Reservation.names(plan.gpus()) + ": reserved by " + plan.user() + " from "
+                        + time.format(plan.start()) + " until " + time.format(plan.end())));
+        return lines;
+    }
+
+    private Optional<String> alternative(NodeView closest, int free, boolean exists) {
+        int count = options.count();
+        Optional<NodeView> other =
+                picker.candidates(view.nodes(), count).stream().min(Comparator.comparing(node -> !desk.canReach(node)));
+        if (other.isPresent()) {
+            NodeView node = other.get();
+            return Optional.of(node.name() + " has " + picker.available(node).size() + " free. "
+                    + (desk.canReach(node)
+                            ? "Use " + NodeNames.option(node)
+                            : NodeNames.needsEncryption(node, VERB, withoutNode())));
+        }
+        String asleep = ReservationMessages.asleep(
+                view, count, new GpuSearch(picker.query(), request.caller().person(), () -> view));
+        if (!asleep.isEmpty()) {
+            return Optional.of(asleep);
+        }
+        if (free > 0) {
+            return Optional.of("To take what's free, use -n " + free + " " + NodeNames.option(closest));
+        }
+        return Optional.of("To start a job as soon as GPUs are free: corelink run -n " + count + " -- COMMAND")
+                .filter(_ -> exists && closest.self());
+    }
+
+    /** The arguments as typed, for another node. */
+    private List<String> withoutNode() {
+        List<String> all = request.arguments();
+        return IntStream.range(0, all.size())
+                .filter(i -> !all.get(i).startsWith(ReservationSyntax.NODE.name())
+                        && (i == 0 || !all.get(i - 1).equals(ReservationSyntax.NODE.name())))
+                .mapToObj(all::get)
+                .toList();
+    }
+}

@@ -1,0 +1,97 @@
+package org.corelink.job.reservation;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.zone.ZoneRules;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.corelink.files.PeriodEnd;
+import org.corelink.files.TypedDuration;
+import org.corelink.files.TypedEnd;
+import org.corelink.files.TypedEnd.Limit;
+import org.corelink.files.TypedText;
+import org.corelink.files.TypedTime;
+import org.corelink.node.reservation.ReservationRequest;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time of a reservation as people write it: an end as {@link TypedEnd} reads it, or a start and an end such as {@code 20:00-8:00} and
+ * {@code tonight to Friday 9:00}.
+ *
+ * @param start null for now
+ */
+record TypedPeriod(@Nullable Instant start, PeriodEnd end) {
+    private static final Pattern BETWEEN =
+            Pattern.compile(" ?[-–—] ?| (?:to|until|till|bis|à|for|für|pour) ", Pattern.CASE_INSENSITIVE);
+
+    /** Its last part is the offset of a zone. */
+    private static final Pattern ISO = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}T.*", Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern FROM = Pattern.compile("^(?:from|von|ab|de) ", Pattern.CASE_INSENSITIVE);
+
+    /** Reservations begin this long from now at most. */
+    private static final Duration FARTHEST = Duration.ofMinutes(ReservationRequest.MOST_MINUTES);
+
+    /**
+     * Reads a text.
+     *
+     * @throws IllegalArgumentException as {@link TypedEnd#read}
+     */
+    static TypedPeriod read(String text, Instant now, ZoneRules zone) {
+        return read(TypedEnd.EITHER, text, now, zone);
+    }
+
+    /** The same for the value of an option. */
+    static TypedPeriod read(TypedEnd option, String text, Instant now, ZoneRules zone) {
+        String typed = FROM.matcher(TypedText.syntax(text)).replaceFirst("");
+        Matcher between = BETWEEN.matcher(typed);
+        // A hyphen also stands between Slurm's days and hours.
+        boolean isEndOnly = option == TypedEnd.FOR
+                || ISO.matcher(typed).matches()
+                || TypedDuration.parse(typed).isPresent();
+        while (!isEndOnly && between.find()) {
+            Optional<Instant> start = time(typed.substring(0, between.start()), now, zone);
+            String rest = typed.substring(between.end());
+            boolean isLength = between.group().matches("(?i) (?:for|für|pour) ");
+            Optional<Instant> end = start.flatMap(from -> {
+                Optional<Instant> after = TypedDuration.parse(rest).map(from::plus);
+                return isLength && after.isPresent()
+                        ? after
+                        : time(rest, from, zone).or(() -> after);
+            });
+            if (end.isPresent()) {
+                return checked(text, start.orElseThrow(), end.get(), now);
+            }
+        }
+        return new TypedPeriod(null, option.read(text, now, zone, Limit.RESERVATION));
+    }
+
+    /** Reads {@code --from} with {@code --for} or {@code --until}. Of several possible times, the first one counts. */
+    static TypedPeriod read(String from, TypedEnd option, String end, Instant now, ZoneRules zone) {
+        Instant start = time(TypedText.syntax(from), now, zone)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "\"" + from + "\" isn't a time in the future. Use a time such as 20:00 or 'tomorrow 9:00'"));
+        Instant until = time(end, start, zone)
+                .filter(_ -> option == TypedEnd.UNTIL)
+                .orElseGet(
+                        () -> option.read(end, start, zone, Limit.RESERVATION).from(start));
+        return checked(from, start, until, now);
+    }
+
+    /** The first time after {@code after}. A number such as a year is no time. */
+    private static Optional<Instant> time(String text, Instant after, ZoneRules zone) {
+        return text.isEmpty() || text.matches("[0-9]{3,}")
+                ? Optional.empty()
+                : TypedTime.read(text, after, zone).stream()
+                        .filter(after::isBefore)
+                        .findFirst();
+    }
+
+    private static TypedPeriod checked(String text, Instant start, Instant end, Instant now) {
+        if (start.isAfter(now.plus(FARTHEST))) {
+            throw new IllegalArgumentException("\"" + text + "\" starts more than 7 days from now");
+        }
+        return new TypedPeriod(start, new PeriodEnd.At(end));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.job.reservation;
+
+import org.jspecify.annotations.NullMarked;

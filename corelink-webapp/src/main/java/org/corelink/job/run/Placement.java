@@ -1,0 +1,207 @@
+package org.corelink.job.run;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.NodeAccess;
+import org.corelink.cluster.NodeView;
+import org.corelink.cluster.Row;
+import org.corelink.gossip.NodeId;
+import org.corelink.gpu.Availability;
+import org.corelink.gpu.Availability.Reason;
+import org.corelink.gpu.Gpu;
+import org.corelink.job.JobRecord;
+import org.corelink.job.cluster.JobPart;
+import org.corelink.job.cluster.RecordHead;
+import org.corelink.job.queue.GpuSearch;
+import org.corelink.job.reservation.NodeNames;
+import org.corelink.local.CommandException;
+import org.corelink.local.LocalCommand;
+import org.corelink.local.LocalReply;
+import org.corelink.local.SshTarget;
+import org.corelink.node.NodeMetric;
+import org.corelink.search.Query;
+import org.corelink.search.Query.QueryResult;
+import org.corelink.shared.Impure;
+
+/**
+ * Chooses the node for {@code corelink run --node}. The command {@code place} takes the caller's process ID, the node or {@code any}, the
+ * number of GPUs, the search, and the IDs of nodes that have failed. It prints the node's ID, and for another node its SSH target and IP
+ * address. Thread-safe.
+ */
+@Impure
+public final class Placement {
+    static final String ANY = "any";
+
+    /** A misspelled command must not try every node of the cluster. */
+    private static final int MAX_FAILED = 8;
+
+    /** A job's record arrives within this time after its node was chosen. */
+    private static final Duration ARRIVAL = Duration.ofSeconds(30);
+
+    private static final int FIXED_ARGUMENTS = 4;
+
+    private final Supplier<ClusterView> view;
+    private final Function<Predicate<JobPart>, List<JobPart>> records;
+
+    /** The choices whose jobs haven't been seen yet, by the command that asked, oldest first. */
+    private final Map<String, Choice> pending = new LinkedHashMap<>();
+
+    /** The highest job number of each node that has been compared with those. */
+    private final Map<NodeId, Long> seen = new HashMap<>();
+
+    private record Choice(NodeId node, String user, int gpus, Instant time) {}
+
+    /** {@code spare} is what stays free after the node's queue and this job, or is missing for them. */
+    private record Load(NodeView node, long spare, long size) {
+        double rank() {
+            return spare >= 0 ? spare : (double) spare / size;
+        }
+    }
+
+    /** {@code records} finds the matching jobs that are unfinished or have just ended. */
+    public Placement(Supplier<ClusterView> view, Function<Predicate<JobPart>, List<JobPart>> records) {
+        this.view = view;
+        this.records = records;
+    }
+
+    public LocalCommand command() {
+        return LocalCommand.forViewers("place", request -> {
+            List<String> words = request.arguments();
+            if (words.size() < FIXED_ARGUMENTS || !words.get(2).matches("[0-9]{1,4}")) {
+                return LocalReply.notUnderstood();
+            }
+            try {
+                NodeView node = words.get(1).equals(ANY)
+                        ? choose(
+                                request.caller().uid() + "/" + words.getFirst(),
+                                Integer.parseInt(words.get(2)),
+                                search(words.get(3), request.caller().user()),
+                                words.subList(FIXED_ARGUMENTS, words.size()),
+                                Instant.now())
+                        : NodeNames.find(view.get(), words.get(1));
+                return LocalReply.ok(node.id().value()
+                        + (node.self() ? "" : " " + SshTarget.require(node) + " " + SshTarget.address(node)));
+            } catch (CommandException e) {
+                return LocalReply.failure(e.code(), String.valueOf(e.getMessage()))
+                        .withPrintableError();
+            }
+        });
+    }
+
+    private GpuSearch search(String text, String user) throws CommandException {
+        return switch (Query.parse(text, view.get())) {
+            case QueryResult.Understood(Query query) -> new GpuSearch(query, user, view);
+            case QueryResult.Misunderstood(String message, int _) -> throw CommandException.usage(message);
+        };
+    }
+
+    /** The node with the most free GPUs to spare, or else with the shortest queue for its size. */
+    synchronized NodeView choose(String command, int count, GpuSearch search, List<String> failed, Instant now)
+            throws CommandException {
+        Map<NodeId, List<JobPart>> jobs = records
+                .apply(part -> part.record().labels().starter().isRun())
+                .stream()
+                .collect(Collectors.groupingBy(JobPart::node));
+        pending.remove(command);
+        pending.values().removeIf(choice -> choice.time.plus(ARRIVAL).isBefore(now));
+        jobs.values().forEach(this::settle);
+        List<NodeView> suitable = view.get().nodes().stream()
+                .filter(node -> isTrusted(node) && search.possible(node) >= count)
+                .toList();
+        if (suitable.isEmpty()) {
+            throw new CommandException(
+                    CommandException.TOO_MANY,
+                    "No node has " + count + (count == 1 ? " GPU" : " GPUs")
+                            + " that can match. Other nodes only count if they're online, up to date and in the same"
+                            + " encrypted cluster.");
+        }
+        NodeView best = suitable.stream()
+                .filter(node -> !failed.contains(node.id().value())
+                        && (node.self() || failed.size() < MAX_FAILED)
+                        && node.maintenance(now).isEmpty())
+                .map(node -> load(node, jobs.getOrDefault(node.id(), List.of()), count, search))
+                .max(Comparator.comparingDouble(Load::rank).thenComparing(load -> load.node.self()))
+                .orElseThrow(() -> new CommandException(
+                        CommandException.NONE_FREE,
+                        failed.isEmpty()
+                                ? "All suitable nodes are in maintenance."
+                                : "No other node can take the job. Nothing was started."))
+                .node;
+        pending.put(command, new Choice(best.id(), search.user(), count, now));
+        return best;
+    }
+
+    /** Only nodes of an encrypted cluster share their records, and only those that do can take a job over SSH. */
+    private static boolean isTrusted(NodeView node) {
+        return node.self()
+                || (node.isAlive()
+                        && !node.unverified()
+                        && !node.state().simulated()
+                        && NodeAccess.of(node) == NodeAccess.FULL
+                        && RecordHead.of(node).isPresent()
+                        && SshTarget.of(node).isPresent());
+    }
+
+    /** Each new job of a node replaces one of its user's choices. */
+    private void settle(List<JobPart> jobs) {
+        NodeId node = jobs.getFirst().node();
+        long last = seen.getOrDefault(node, 0L);
+        for (JobPart job : jobs) {
+            if (job.record().number() > last) {
+                seen.merge(node, job.record().number(), Math::max);
+                pending.values().stream()
+                        .filter(choice -> choice.node.equals(node)
+                                && choice.user.equals(job.record().labels().user()))
+                        .findFirst()
+                        .ifPresent(pending.values()::remove);
+            }
+        }
+    }
+
+    private Load load(NodeView node, List<JobPart> jobs, int count, GpuSearch search) {
+        List<JobRecord> open =
+                jobs.stream().map(JobPart::record).filter(job -> !job.isOver()).toList();
+        // Records arrive before heartbeats do.
+        Set<Integer> taken = open.stream()
+                .flatMap(job -> job.gpus().stream())
+                .map(JobRecord.GpuUse::index)
+                .collect(Collectors.toSet());
+        long free = node.state().gpus().stream()
+                .filter(gpu -> (!taken.contains(gpu.index()) || gpu.parts().size() > 1) && search.couldMatch(node, gpu))
+                .flatMap(gpu -> gpu.parts().stream())
+                .filter(gpu -> isFreeFor(search.user(), node, gpu))
+                .count();
+        // In a large cluster, this node has only some of another one's queued jobs.
+        long queued = Math.max(
+                open.stream()
+                        .filter(JobRecord::isQueued)
+                        .mapToLong(job -> job.labels().requestedGpus())
+                        .sum(),
+                Math.round(Objects.requireNonNullElse(node.state().value(NodeMetric.WAITING), 0.0)));
+        long chosen = pending.values().stream()
+                .filter(choice -> choice.node.equals(node.id()))
+                .mapToLong(Choice::gpus)
+                .sum();
+        return new Load(node, free - queued - chosen - count, search.possible(node));
+    }
+
+    /** As the node's queue will see it, within a minute. */
+    private static boolean isFreeFor(String user, NodeView node, Gpu gpu) {
+        boolean isOwn = new Row(node, gpu)
+                .reservations().stream().allMatch(each -> each.user().equals(user));
+        Availability availability = node.availability(gpu).without(Reason.RECENT_USE);
+        return (isOwn ? availability.without(Reason.RESERVED) : availability).isFree();
+    }
+}

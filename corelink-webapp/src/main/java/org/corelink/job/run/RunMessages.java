@@ -1,0 +1,189 @@
+package org.corelink.job.run;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.NodeView;
+import org.corelink.gpu.Availability.Reason;
+import org.corelink.gpu.Gpu;
+import org.corelink.gpu.host.GpuVendor;
+import org.corelink.job.cluster.RecordHead;
+import org.corelink.job.local.RunRequest;
+import org.corelink.job.queue.GpuRequest;
+import org.corelink.job.queue.GpuSearch;
+import org.corelink.job.queue.Lease;
+import org.corelink.job.queue.ReservationBook;
+import org.corelink.job.reservation.GpuHolders;
+import org.corelink.job.reservation.NodeNames;
+import org.corelink.job.reservation.ReservationMessages;
+import org.corelink.linux.Uptime;
+import org.corelink.local.TerminalTime;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.node.reservation.ReservationReading;
+
+/** What the queue tells {@code corelink run}. */
+public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
+    /** Programs that leave the choice of their GPUs to a server. */
+    private static final Set<String> ENGINES = Set.of("docker", "podman", "nerdctl");
+
+    /** Programs that can hide the choice of GPUs from those that they start, and what to write instead. */
+    private static final Map<String, String> HIDING = Map.of(
+            "sudo", "sudo corelink run -n %d -- COMMAND",
+            "su", "su - USER -c 'corelink run -n %d -- COMMAND'",
+            "ssh", "corelink run --node NODE -n %d -- COMMAND");
+
+    NodeView self() {
+        return view.get().self().orElseThrow();
+    }
+
+    /** {@code " GPU 1: usage can't be read."}, which explains why a partitioned GPU counts as none. */
+    private static String unreadable(NodeView node) {
+        List<Integer> gpus = node.state().gpus().stream()
+                .filter(gpu -> node.availability(gpu).has(Reason.NO_DATA))
+                .map(Gpu::index)
+                .toList();
+        return gpus.isEmpty() ? "" : " " + Reservation.names(gpus) + ": " + Reason.NO_DATA.describe() + ".";
+    }
+
+    /** A line for each group of suitable GPUs that isn't free. Only those who may see the cluster get names. */
+    private List<String> holders(RunQuestion question, GpuSearch search, boolean mayView) {
+        Instant now = Instant.now();
+        Instant boot = now.minus(Uptime.now());
+        // The book is ahead of the view, which may not have a job that has just started.
+        NodeView shown = self();
+        NodeView node = new NodeView(
+                shown.id(),
+                shown.name(),
+                shown.nameTaken(),
+                shown.membership(),
+                shown.reason(),
+                true,
+                false,
+                shown.address(),
+                shown.heardNanos(),
+                shown.state().with(new ReservationReading(book.current(), null, List.of())));
+        return new GpuHolders(
+                        node,
+                        new TerminalTime(now, question.zone()),
+                        mayView,
+                        gpu -> book.programs(List.of(gpu)).stream()
+                                .map(lease -> boot.plus(lease.startedAfterBoot()))
+                                .min(Comparator.naturalOrder()))
+                .describe(gpu -> search.couldMatch(node, gpu));
+    }
+
+    /** Commands of former releases do not set the order to which numbers refer. */
+    private static Map<String, String> environment(RunQuestion question, List<Gpu> own, List<Gpu> all) {
+        Map<String, String> variables = GpuVendor.environment(own, all);
+        if (question.isFormer()) {
+            String names = own.stream()
+                    .map(gpu -> gpu.inventory().identity().uuid())
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.joining(","));
+            variables.computeIfPresent(
+                    "CUDA_VISIBLE_DEVICES", (_, value) -> value.isEmpty() ? "-1" : names.isEmpty() ? value : names);
+        }
+        return variables;
+    }
+
+    private static String gpus(long count) {
+        return count == 1 ? "1 GPU" : count + " GPUs";
+    }
+
+    /** {@code "ws7 has 2 free. To use them, add --node ws7"}; empty if no other node has enough. */
+    String others(RunQuestion question, GpuSearch search) {
+        int count = question.count();
+        return view.get().nodes().stream()
+                .filter(node -> !node.self() && search.free(node) >= count)
+                .max(Comparator.comparingLong(search::free))
+                .map(node -> node.name() + " has " + search.free(node) + " free. " + howToUse(node, count))
+                .orElseGet(() -> ReservationMessages.asleep(view.get(), count, search));
+    }
+
+    /** Only a node that shares its records is known to take {@code --node}. */
+    private static String howToUse(NodeView node, int count) {
+        return RecordHead.of(node).isPresent()
+                ? "To use them, add " + NodeNames.option(node)
+                : "For a shell with them: " + NodeNames.sshWithTerminal(node) + " corelink run -n " + count;
+    }
+
+    /** Why this node can never give these GPUs; empty if it can. */
+    Optional<String> impossibility(RunQuestion question, GpuSearch search) {
+        NodeView node = self();
+        // A container without GPUs does not see the processes of its host either.
+        if (node.state().gpus().isEmpty()) {
+            return Optional.of("CoreLink doesn't see any GPUs on " + node.name() + ".");
+        }
+        long all = node.state().gpus().stream()
+                .mapToLong(gpu -> gpu.parts().size())
+                .sum();
+        if (question.count() > all) {
+            return Optional.of(
+                    node.name() + " has " + gpus(all) + ", not " + question.count() + "." + unreadable(node));
+        }
+        long possible = search.possible(node);
+        if (question.count() <= possible) {
+            return Optional.empty();
+        }
+        return Optional.of("You asked for " + gpus(question.count()) + ", but "
+                + (possible == 0 ? "none" : "only " + possible) + " of the " + all + " on " + node.name() + " can "
+                + (question.search().isEmpty() ? "be used together" : "match '" + question.search() + "'") + "."
+                + unreadable(node));
+    }
+
+    /** Who holds the GPUs, and where else there are enough. */
+    List<String> details(RunQuestion question, GpuSearch search, boolean mayView) {
+        return Stream.concat(
+                        holders(question, search, mayView).stream(), Stream.of(mayView ? others(question, search) : ""))
+                .toList();
+    }
+
+    String position(GpuRequest request, int position) {
+        return "Queued for " + gpus(request.count()) + " on " + self().name() + " (position " + position + ")."
+                + delay(request);
+    }
+
+    /** What keeps it waiting besides other jobs; may be empty. */
+    String delay(GpuRequest request) {
+        return (book.isAfterRestart(request) ? " The node will reboot first, once its running jobs finish." : "")
+                + (self().maintenance(Instant.now()).isPresent() ? " Waiting for maintenance to end." : "");
+    }
+
+    /** The lines that start the command. */
+    String start(RunQuestion question, Lease lease, boolean hasWaited) {
+        Reservation reservation = lease.reservation();
+        List<Gpu> all = self().state().gpus();
+        List<Gpu> own = lease.of(all);
+        StringBuilder answer = new StringBuilder();
+        boolean isShell = question.program().isEmpty();
+        if (isShell || hasWaited) {
+            answer.append("say You have " + (lease.parts().isEmpty() ? "" : "part of ")
+                    + Reservation.names(reservation.gpus()) + " on " + self().name() + " until "
+                    + (isShell ? "this shell" : reservation.purpose()) + " exits.\n");
+        }
+        if (lease.parts().size() > 1) {
+            answer.append("say These are " + lease.parts().size() + " MIG instances. Each process can use only one.\n");
+        }
+        if (isShell || ENGINES.contains(question.program())) {
+            answer.append(
+                    "say To use these GPUs in a container: docker run " + GpuVendor.dockerOptions(own, all) + "\n");
+        }
+        String instead = HIDING.get(question.program());
+        if (instead != null) {
+            answer.append("say " + question.program() + " may drop the environment variables that select your GPUs."
+                    + " Use this instead: " + instead.formatted(question.count()) + "\n");
+        }
+        environment(question, own, all).forEach((name, value) -> answer.append("set " + name + "=" + value + "\n"));
+        answer.append("set " + RunRequest.VARIABLE + "=" + lease.run() + "\n");
+
+        return answer + "run";
+    }
+}

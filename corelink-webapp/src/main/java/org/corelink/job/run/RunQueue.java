@@ -1,0 +1,317 @@
+package org.corelink.job.run;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.Selector;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.locks.LockSupport;
+import org.corelink.auth.AuditLog;
+import org.corelink.auth.AuditLog.AuditEvent;
+import org.corelink.cluster.Quantity;
+import org.corelink.job.JobRecord;
+import org.corelink.job.QueueOrder;
+import org.corelink.job.local.JobRecorder;
+import org.corelink.job.queue.GpuRequest;
+import org.corelink.job.queue.GpuSearch;
+import org.corelink.job.queue.Lease;
+import org.corelink.job.queue.ReservationBook;
+import org.corelink.linux.RunningProcess;
+import org.corelink.local.CommandException;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.search.Query;
+import org.corelink.shared.Impure;
+
+/** Keeps the connections of all queued commands on one thread, and starts each when it has its GPUs. Thread-safe. */
+@Impure
+public final class RunQueue implements AutoCloseable {
+    static final int MAX_JOBS = 2_000;
+
+    /** A user with fewer queued jobs can also add to a queue that others have filled. */
+    private static final int MIN_USER_JOBS = 20;
+
+    /** Further back, a command isn't told about each step. */
+    private static final int MAX_REPORTED_POSITION = 10;
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final System.Logger LOG = System.getLogger(RunQueue.class.getName());
+
+    private final ReservationBook book;
+    private final JobRecorder recorder;
+    private final RunMessages messages;
+    private final AuditLog audit;
+    private final Node node;
+    private final Selector selector;
+    private final Map<RunningProcess, WaitingRun> waiting = new HashMap<>();
+    private long tickNanos = System.nanoTime();
+
+    /**
+     * What the queue asks of this node.
+     *
+     * @param publish publishes what has changed, and returns at once
+     * @param sampleGpus reads the GPUs, and returns at once
+     * @param renewJobs updates the jobs of Slurm and Kubernetes that the book knows
+     */
+    public record Node(Runnable publish, Runnable sampleGpus, Runnable renewJobs) {}
+
+    public RunQueue(
+            ReservationBook book,
+            QueueOrder order,
+            JobRecorder recorder,
+            RunMessages messages,
+            AuditLog audit,
+            Node node) {
+        this.book = book;
+        this.recorder = recorder;
+        this.messages = messages;
+        this.audit = audit;
+        this.node = node;
+        try {
+            selector = Selector.open();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        GpuSearch any = new GpuSearch(Query.ALL, "", messages.view());
+        book.restoreQueue(
+                order,
+                recorder.queued().stream()
+                        .map(job -> new GpuRequest(
+                                job.process(),
+                                job.user(),
+                                job.name(),
+                                job.gpus(),
+                                any,
+                                null,
+                                job.since(),
+                                job.wrapper()))
+                        .toList(),
+                recorder
+                        .records()
+                        .select(job ->
+                                job.start() != null && job.labels().starter().isRun())
+                        .stream()
+                        .sorted(Comparator.comparing(JobRecord::begin))
+                        .map(job -> job.labels().user())
+                        .toList(),
+                selector::wakeup);
+    }
+
+    public void start() {
+        Thread.ofPlatform().daemon().name("run-queue").start(this::run);
+    }
+
+    /** Whether the server has read its GPUs and gives them out, which takes some seconds after its start. */
+    boolean isReady() {
+        return book.isOpen()
+                && messages.view()
+                        .get()
+                        .self()
+                        .filter(self -> self.state().hasReadGpus())
+                        .isPresent();
+    }
+
+    /** Starts or queues a command. Returns its job's number if it has to wait, and is willing to. */
+    synchronized OptionalLong add(WaitingRun run) throws IOException {
+        RunningProcess process = run.job.process();
+        if (!selector.isOpen()) {
+            run.close();
+            return OptionalLong.empty();
+        }
+        if (recorder.isKilled(process)) {
+            refuseAsCancelled(run);
+            return OptionalLong.empty();
+        }
+        if (!recorder.isOpen(process) && isFullFor(run.job.user())) {
+            run.refuse(
+                    CommandException.NONE_FREE,
+                    "The queue on " + messages.self().name() + " is full (" + Quantity.count(MAX_JOBS)
+                            + " jobs). Try again later, or cancel jobs: corelink kill mine queued");
+            return OptionalLong.empty();
+        }
+        run.channel.register(selector, SelectionKey.OP_READ, run);
+        Optional.ofNullable(waiting.put(process, run)).ifPresent(WaitingRun::close);
+        book.add(run.request);
+        startGranted();
+        node.publish.run();
+        selector.wakeup();
+        return isWaiting(run) && run.question.waits()
+                ? OptionalLong.of(recorder.onQueued(run.job))
+                : OptionalLong.empty();
+    }
+
+    private boolean isFullFor(String user) {
+        return book.count(_ -> true) >= MAX_JOBS
+                && book.count(request -> request.user().equals(user)) >= MIN_USER_JOBS;
+    }
+
+    synchronized boolean isWaiting(WaitingRun run) {
+        return run.equals(waiting.get(run.job.process()));
+    }
+
+    /** Takes a command out of the queue unless it has its GPUs by now, and returns whether it did. */
+    synchronized boolean withdraw(WaitingRun run) {
+        if (book.look()) {
+            node.publish.run();
+        }
+        startGranted();
+        boolean wasWaiting = isWaiting(run);
+        remove(run);
+        return wasWaiting;
+    }
+
+    private void remove(WaitingRun run) {
+        if (waiting.remove(run.job.process(), run)) {
+            book.remove(run.job.process());
+            recorder.onDisconnected(run.job.process());
+            node.publish.run();
+            selector.wakeup();
+        }
+    }
+
+    /** Cancels those of these commands that are still queued, and returns them. */
+    public synchronized List<RunningProcess> cancel(Collection<RunningProcess> processes) {
+        List<RunningProcess> queued = processes.stream()
+                .filter(process -> waiting.containsKey(process) || recorder.isQueued(process))
+                .toList();
+        queued.forEach(recorder::onKill);
+        // A command that misses its message is refused when it asks again, also by the next server.
+        recorder.store();
+        for (RunningProcess process : queued) {
+            book.remove(process);
+            Optional.ofNullable(waiting.get(process)).ifPresent(this::refuseAsCancelled);
+        }
+        return queued;
+    }
+
+    private void refuseAsCancelled(WaitingRun run) {
+        refuse(run, CommandException.NO_EXIT_CODE, "The job was cancelled while it was queued.");
+    }
+
+    private void refuse(WaitingRun run, int code, String reason) {
+        remove(run);
+        if (run.refuse(code, reason)) {
+            recorder.onRefused(run.job.process());
+        }
+    }
+
+    private void run() {
+        while (selector.isOpen()) {
+            try {
+                List<WaitingRun> disconnected = new ArrayList<>();
+                // A command sends nothing after its question, so anything to read is the end of its connection.
+                selector.select(
+                        key -> disconnected.add((WaitingRun) key.attachment()),
+                        book.line().isEmpty() ? 0 : TICK.toMillis());
+                update(disconnected);
+            } catch (IOException | RuntimeException e) {
+                if (selector.isOpen()) {
+                    LOG.log(System.Logger.Level.ERROR, "The GPU queue had an internal error, and continues.", e);
+                    LockSupport.parkNanos(TICK.toNanos());
+                }
+            }
+        }
+    }
+
+    private synchronized void update(List<WaitingRun> disconnected) {
+        for (WaitingRun run : disconnected) {
+            remove(run);
+            run.close();
+        }
+        if (book.look()) {
+            node.publish.run();
+        }
+        startGranted();
+        if (!waiting.isEmpty() && book.isOutdated()) {
+            node.sampleGpus.run();
+        }
+        if (System.nanoTime() - tickNanos >= TICK.toNanos() && isReady()) {
+            tickNanos = System.nanoTime();
+            book.absent().stream().filter(process -> !recorder.isOpen(process)).forEach(book::remove);
+            review();
+        }
+    }
+
+    private void startGranted() {
+        for (RunningProcess process : book.holders().values()) {
+            WaitingRun run = waiting.get(process);
+            if (run != null) {
+                // A job that Slurm has just started on these GPUs is unknown until it is asked.
+                node.renewJobs.run();
+                book.lease(run.request).ifPresent(lease -> start(run, lease));
+            }
+        }
+    }
+
+    private void start(WaitingRun run, Lease lease) {
+        Reservation reservation = lease.reservation();
+        run.sendId(id(recorder.onStarted(run.job, reservation.gpus())));
+        audit.record(AuditEvent.of("reservation", "", reservation.user())
+                .with("gpus", reservation.numbers())
+                .with("program", reservation.purpose()));
+        remove(run);
+        run.send(messages.start(run.question, lease, run.hasWaited()));
+        run.close();
+    }
+
+    String id(long number) {
+        return messages.self().name() + "/" + number;
+    }
+
+    /** Refuses the commands that can no longer start, and tells the others their positions. */
+    private void review() {
+        Map<List<Object>, Optional<String>> obstacles = new HashMap<>();
+        Instant now = Instant.now();
+        int position = 0;
+        for (GpuRequest request : book.line()) {
+            position++;
+            // A detached job outlasts a GPU that is missing for a while, because nobody is there to submit it again.
+            WaitingRun run = request.wrapper() != null && request.end() == null ? null : waiting.get(request.process());
+            if (run == null) {
+                continue;
+            }
+            if (!run.channel.isOpen()) {
+                remove(run);
+            } else if (request.end() != null && request.end().minutes(now) <= 0) {
+                refuse(run, CommandException.NONE_FREE, "No GPUs became free before " + run.question.endText() + ".");
+            } else if (!run.isDetached() && run.question.waits()) {
+                Optional<String> obstacle = obstacles.computeIfAbsent(
+                        List.of(request.count(), run.search), _ -> messages.impossibility(run.question, run.search));
+                if (obstacle.isPresent()) {
+                    refuse(run, CommandException.TOO_MANY, obstacle.get());
+                } else {
+                    report(run, position);
+                }
+            }
+        }
+    }
+
+    /** Tells a new command its position. */
+    synchronized void introduce(WaitingRun run) {
+        if (isWaiting(run) && !run.hasWaited()) {
+            report(run, Math.max(1, book.line().indexOf(run.request) + 1));
+        }
+    }
+
+    private void report(WaitingRun run, int position) {
+        String advice = run.hasWaited() ? "" : " Press Ctrl-C to cancel.";
+        if (run.moveTo(Math.min(position, MAX_REPORTED_POSITION + 1), messages.delay(run.request))) {
+            run.say(List.of(messages.position(run.request, position) + advice));
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        selector.close();
+        waiting.values().forEach(WaitingRun::close);
+        waiting.clear();
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.job.run;
+
+import org.jspecify.annotations.NullMarked;
