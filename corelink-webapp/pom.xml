@@ -247,7 +247,7 @@
                   <directory>${project.build.outputDirectory}</directory>
                   <includes>
                     <include>org/corelink/server/*.class</include>
-                    <include>org/corelink/web/*.class</include>
+                    <include>org/corelink/ui/page/**/*.class</include>
                     <include>org/corelink/**/*Page.class</include>
                     <include>org/corelink/**/*Form.class</include>
                     <include>org/corelink/job/kill/EndCommand.class</include>
@@ -408,7 +408,7 @@
                 <configuration>
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
-                  <commandlineArgs>--enable-native-access=ALL-UNNAMED -classpath %classpath org.corelink.gpu.GpuSampleCost</commandlineArgs>
+                  <commandlineArgs>--enable-native-access=ALL-UNNAMED -classpath %classpath org.corelink.node.gpu.source.GpuSampleCost</commandlineArgs>
                 </configuration>
               </execution>
               <execution>

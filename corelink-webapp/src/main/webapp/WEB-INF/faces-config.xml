@@ -9,25 +9,25 @@
     <phase-listener>org.primefaces.csp.CspPhaseListener</phase-listener>
   </lifecycle>
   <application>
-    <resource-handler>org.corelink.web.PrimeFacesWithoutScripts$Resources</resource-handler>
+    <resource-handler>org.corelink.ui.page.PrimeFacesWithoutScripts$Resources</resource-handler>
     <resource-bundle>
-      <base-name>org.corelink.web.messages</base-name>
+      <base-name>org.corelink.ui.page.messages</base-name>
       <var>msg</var>
     </resource-bundle>
     <resource-bundle>
-      <base-name>org.corelink.web.access</base-name>
+      <base-name>org.corelink.ui.page.access</base-name>
       <var>access</var>
     </resource-bundle>
     <resource-bundle>
-      <base-name>org.corelink.web.node</base-name>
+      <base-name>org.corelink.ui.page.node</base-name>
       <var>nodeText</var>
     </resource-bundle>
     <resource-bundle>
-      <base-name>org.corelink.web.usage</base-name>
+      <base-name>org.corelink.ui.page.usage</base-name>
       <var>usageText</var>
     </resource-bundle>
     <resource-bundle>
-      <base-name>org.corelink.web.alerts</base-name>
+      <base-name>org.corelink.ui.page.alerts</base-name>
       <var>alertText</var>
     </resource-bundle>
     <resource-bundle>
@@ -35,7 +35,7 @@
       <var>modelText</var>
     </resource-bundle>
     <resource-bundle>
-      <base-name>org.corelink.feature.fit.fit</base-name>
+      <base-name>org.corelink.feature.model.fit</base-name>
       <var>fitText</var>
     </resource-bundle>
     <resource-bundle>
@@ -43,7 +43,7 @@
       <var>jobText</var>
     </resource-bundle>
     <resource-bundle>
-      <base-name>org.corelink.feature.nodes.nodes</base-name>
+      <base-name>org.corelink.feature.admin.nodes.nodes</base-name>
       <var>nodesText</var>
     </resource-bundle>
   </application>
@@ -64,7 +64,7 @@
     <renderer>
       <component-family>org.primefaces.component</component-family>
       <renderer-type>org.primefaces.component.DataTableRenderer</renderer-type>
-      <renderer-class>org.corelink.web.PrimeFacesWithoutScripts$Table</renderer-class>
+      <renderer-class>org.corelink.ui.page.PrimeFacesWithoutScripts$Table</renderer-class>
     </renderer>
   </render-kit>
 </faces-config>

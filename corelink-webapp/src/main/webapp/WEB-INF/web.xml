@@ -67,7 +67,7 @@
 
   <filter>
     <filter-name>existing-pages</filter-name>
-    <filter-class>org.corelink.server.ExistingPagesFilter</filter-class>
+    <filter-class>org.corelink.server.tomcat.ExistingPagesFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>
@@ -76,7 +76,7 @@
   </filter-mapping>
   <filter>
     <filter-name>page-csp</filter-name>
-    <filter-class>org.corelink.server.PageCspFilter</filter-class>
+    <filter-class>org.corelink.server.tomcat.PageCspFilter</filter-class>
     <async-supported>true</async-supported>
   </filter>
   <filter-mapping>

@@ -8,13 +8,13 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.corelink.exec.ChildProcess;
-import org.corelink.files.ErrorText;
 import org.corelink.host.cli.CommandLineInterface;
 import org.corelink.host.cli.ConsoleServer;
 import org.corelink.host.cli.ExitCode;
 import org.corelink.host.cli.LocalHost;
 import org.corelink.host.terminal.StreamTerminal;
+import org.corelink.node.exec.ChildProcess;
+import org.corelink.shared.files.ErrorText;
 import org.jspecify.annotations.Nullable;
 
 /** The entry point of {@code corelink}. */

@@ -10,13 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
-import org.corelink.exec.ChildProcess;
 import org.corelink.host.cli.CommandLineInterface;
 import org.corelink.host.cli.ConsoleServer;
 import org.corelink.host.cli.LocalHost;
 import org.corelink.host.terminal.StreamTerminal;
+import org.corelink.node.exec.ChildProcess;
 import org.corelink.server.Rehearsal;
-import org.corelink.server.ServerConfig;
+import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.StartException;
 
 /** Runs {@code corelink --serve} once during the build, so that the JVM can cache the classes: see {@link Rehearsal}. */

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.logging.Formatter;
 import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
-import org.corelink.files.ErrorText;
+import org.corelink.shared.files.ErrorText;
 
 /** Formats what a command logs like its other errors. {@code serve} and {@code agent} replace this with the server's log format. */
 public final class TerminalLog extends Formatter {

@@ -14,7 +14,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import org.corelink.host.release.Shell;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;

@@ -9,7 +9,7 @@ import java.security.cert.X509Certificate;
 import java.util.Locale;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.corelink.tls.CaTrust;
+import org.corelink.shared.tls.CaTrust;
 
 /** A connection to a console that stays open from one question to the next. */
 final class OpenConnection implements AutoCloseable {

@@ -14,9 +14,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.corelink.host.release.Shell;
+import org.corelink.shared.tls.CaTrust;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
-import org.corelink.tls.CaTrust;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.tls.CaTrust;
+import org.corelink.shared.tls.CaTrust;
 import org.jspecify.annotations.Nullable;
 
 /** A node of a {@link LanOfNodes} on which a person runs the commands of the assembled image. */

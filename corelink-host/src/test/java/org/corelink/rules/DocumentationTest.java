@@ -16,9 +16,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Column;
-import org.corelink.server.ConsoleSettings;
-import org.corelink.server.DeclaredOption;
-import org.corelink.server.OptionRecord;
+import org.corelink.server.config.ConsoleSettings;
+import org.corelink.server.config.DeclaredOption;
+import org.corelink.server.config.OptionRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -5,6 +5,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.Role;
+import org.corelink.auth.access.Roles;
 import org.corelink.auth.pam.AccountCheck;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.PamQuestion;

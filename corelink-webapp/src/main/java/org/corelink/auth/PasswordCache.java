@@ -12,6 +12,7 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.corelink.auth.PasswordCache.PasswordCheck.Verdict;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.Role;
 import org.corelink.shared.Impure;
 import org.corelink.shared.NewestMap;
 

@@ -7,9 +7,11 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.corelink.auth.AuditLog.AuditEvent;
 import org.corelink.auth.SignedInSession.UserPrincipal;
 import org.corelink.auth.StepUp.StepUpServlet;
+import org.corelink.auth.access.AuditLog;
+import org.corelink.auth.access.AuditLog.AuditEvent;
+import org.corelink.auth.access.Role;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
 import org.corelink.shared.Impure;
 

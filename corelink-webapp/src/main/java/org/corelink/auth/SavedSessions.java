@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.Role;
 import org.corelink.shared.JsonFactories;
 import org.corelink.shared.SleepMeter;
 import tools.jackson.core.JsonGenerator;

@@ -2,10 +2,10 @@ package org.corelink.auth;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.corelink.files.ErrorText;
-import org.corelink.files.StateFile;
-import org.corelink.linux.HostCounters;
+import org.corelink.node.linux.HostCounters;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.files.StateFile;
 
 /**
  * Stores {@link SavedSessions} in a private file. The file contains only hashes of session ids, so it cannot be used to

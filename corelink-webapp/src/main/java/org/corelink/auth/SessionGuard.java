@@ -13,8 +13,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
-import org.corelink.auth.AuditLog.AuditEvent;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.AuditLog;
+import org.corelink.auth.access.AuditLog.AuditEvent;
+import org.corelink.auth.access.Role;
 import org.corelink.shared.Impure;
 import org.corelink.shared.SleepMeter;
 

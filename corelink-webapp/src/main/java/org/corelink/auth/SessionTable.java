@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.Role;
 
 /**
  * All sessions and when each must end, on monotonic time: nothing that a client does moves a deadline, and only what a person

@@ -14,18 +14,20 @@ import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.login.Configuration;
 import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
-import org.corelink.auth.AuditLog.AuditEvent;
 import org.corelink.auth.PamLoginModule.BusyException;
 import org.corelink.auth.PamLoginModule.ClientCallback;
 import org.corelink.auth.PamLoginModule.NoRoleException;
 import org.corelink.auth.PamLoginModule.PasswordExpiredException;
 import org.corelink.auth.PamLoginModule.UnavailableException;
-import org.corelink.auth.Role.RolePrincipal;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.AuditLog;
+import org.corelink.auth.access.AuditLog.AuditEvent;
+import org.corelink.auth.access.Role;
+import org.corelink.auth.access.Role.RolePrincipal;
 import org.corelink.auth.pam.PamPrompt;
 import org.corelink.auth.pam.PamPrompt.Prompter;
-import org.corelink.files.TypedText;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.TypedText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,8 +9,8 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 import org.corelink.auth.SignIn.SignInOutcome;
 import org.corelink.auth.pam.PamPrompt;
-import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.BlockingThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

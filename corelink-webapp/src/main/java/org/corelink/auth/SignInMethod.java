@@ -2,6 +2,8 @@ package org.corelink.auth;
 
 import java.util.Set;
 import java.util.TreeSet;
+import org.corelink.auth.access.Role;
+import org.corelink.auth.access.Roles;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.PasswordState;
 import org.corelink.shared.Sha256;

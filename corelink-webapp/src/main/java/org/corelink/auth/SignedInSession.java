@@ -2,6 +2,7 @@ package org.corelink.auth;
 
 import java.security.Principal;
 import java.util.Set;
+import org.corelink.auth.access.Role;
 import org.corelink.shared.Sha256;
 
 /**

@@ -21,6 +21,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemLog;
 import org.corelink.gossip.Condition;
 import org.corelink.gossip.Format;
 import org.corelink.gossip.GossipListener;
@@ -31,8 +33,6 @@ import org.corelink.gossip.MembershipView;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.NodeId;
 import org.corelink.node.NodeState;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemLog;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package org.corelink.cluster;
 import java.util.List;
 import java.util.Objects;
 import org.corelink.gossip.MemberState;
-import org.corelink.gpu.Gpu;
+import org.corelink.node.gpu.Gpu;
 
 /**
  * The cluster in a few numbers. Only live nodes count for the GPUs.

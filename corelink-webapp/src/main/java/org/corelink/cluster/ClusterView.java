@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.cluster.health.Problem;
 import org.corelink.gossip.Condition;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.Gpu;
-import org.corelink.problem.Problem;
+import org.corelink.node.gpu.Gpu;
 import org.corelink.shared.EnumWords;
 import org.jspecify.annotations.Nullable;
 

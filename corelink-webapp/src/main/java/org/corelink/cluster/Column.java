@@ -14,14 +14,14 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Meaning.Amount;
 import org.corelink.cluster.Meaning.Words;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.gpu.GpuReading;
-import org.corelink.gpu.GpuSample;
-import org.corelink.gpu.Unit;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemKind;
 import org.corelink.node.NodeState;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemKind;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.gpu.GpuReading;
+import org.corelink.node.gpu.GpuSample;
+import org.corelink.node.gpu.Unit;
 import org.jspecify.annotations.Nullable;
 
 /**

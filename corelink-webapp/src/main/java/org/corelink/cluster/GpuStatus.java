@@ -1,7 +1,7 @@
 package org.corelink.cluster;
 
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.Availability.Reason;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.shared.EnumWords;
 
 /** What a GPU on an online node is doing, in one word. */

@@ -3,7 +3,7 @@ package org.corelink.cluster;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.corelink.gpu.Unit;
+import org.corelink.node.gpu.Unit;
 import org.jspecify.annotations.Nullable;
 
 /** How a column is searched, sorted and exported. Unknown values are null. */

@@ -14,16 +14,16 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.cluster.health.Level;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemKind;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.Availability.Reason;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuReading;
-import org.corelink.gpu.GpuSample;
-import org.corelink.problem.Level;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemKind;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuReading;
+import org.corelink.node.gpu.GpuSample;
 import org.jspecify.annotations.Nullable;
 
 /**

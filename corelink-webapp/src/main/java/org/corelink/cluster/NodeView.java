@@ -5,17 +5,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.corelink.cluster.health.Observation;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemLog;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.Availability.Reason;
-import org.corelink.gpu.Gpu;
 import org.corelink.node.NodeState;
 import org.corelink.node.NodeStatus;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.Gpu;
 import org.corelink.node.label.Maintenance;
-import org.corelink.problem.Observation;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemLog;
 import org.jspecify.annotations.Nullable;
 
 /**

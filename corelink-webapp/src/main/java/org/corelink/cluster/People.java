@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.corelink.exec.Pods;
-import org.corelink.gpu.GpuProcess;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.owner.Pods;
 import org.corelink.node.usage.UserUsage;
 import org.jspecify.annotations.Nullable;
 

@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.gpu.GpuReading;
 import org.corelink.node.NodeMetric;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.gpu.GpuReading;
 import org.corelink.node.system.SystemReading;
 import org.jspecify.annotations.Nullable;
 

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.corelink.exec.Pods;
+import org.corelink.cluster.health.Problem;
 import org.corelink.gossip.MemberState;
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.FreeGpu;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuProcess;
-import org.corelink.gpu.GpuReading;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.FreeGpu;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.gpu.GpuReading;
+import org.corelink.node.owner.Pods;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.usage.ServedModel;
-import org.corelink.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**

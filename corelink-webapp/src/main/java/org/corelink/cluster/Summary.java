@@ -7,13 +7,13 @@ import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.corelink.cluster.health.GpuConditions;
+import org.corelink.cluster.health.ProblemKind;
 import org.corelink.gossip.MemberState;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.gpu.GpuReading;
 import org.corelink.node.NodeState;
-import org.corelink.problem.GpuConditions;
-import org.corelink.problem.ProblemKind;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.gpu.GpuReading;
 
 /**
  * The figures of the whole cluster. Only online nodes count. If some working GPUs do not report a value, the sum is marked as a lower

@@ -1,8 +1,8 @@
 package org.corelink.cluster;
 
-import org.corelink.gpu.GpuCondition;
-import org.corelink.gpu.GpuProcess;
-import org.corelink.gpu.GpuSample;
+import org.corelink.node.gpu.GpuCondition;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.gpu.GpuSample;
 
 /** Display text for strings that can't be reworded at their source, because earlier releases match on them. */
 public final class WireText {

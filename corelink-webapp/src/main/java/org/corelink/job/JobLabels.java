@@ -1,6 +1,6 @@
 package org.corelink.job;
 
-import org.corelink.gpu.GpuProcess;
+import org.corelink.node.gpu.GpuProcess;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 

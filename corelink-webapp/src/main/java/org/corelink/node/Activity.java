@@ -3,8 +3,8 @@ package org.corelink.node;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuReading;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuReading;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,9 +14,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.corelink.exec.ChildProcess;
-import org.corelink.files.ErrorText;
-import org.corelink.gpu.Gpu;
+import org.corelink.node.exec.ChildProcess;
+import org.corelink.node.gpu.Gpu;
 import org.corelink.node.kubernetes.PodGpus;
 import org.corelink.node.reservation.AllocationSource;
 import org.corelink.node.reservation.Allocations;
@@ -24,6 +23,7 @@ import org.corelink.node.reservation.Reservation;
 import org.corelink.node.slurm.SlurmJobs;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.shared.files.ErrorText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.corelink.gossip.RejectReason;
-import org.corelink.gpu.ThrottleReason;
+import org.corelink.node.gpu.ThrottleReason;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.MachineReading.Port;
 import org.corelink.node.machine.PreviousBoot;

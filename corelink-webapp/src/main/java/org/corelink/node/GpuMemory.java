@@ -2,9 +2,9 @@ package org.corelink.node;
 
 import java.time.Duration;
 import java.util.List;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuSample;
 import org.corelink.node.PolledSource.Timed;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuSample;
 import org.jspecify.annotations.Nullable;
 
 /**

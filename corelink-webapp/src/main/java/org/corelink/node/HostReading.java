@@ -1,9 +1,9 @@
 package org.corelink.node;
 
 import java.util.List;
-import org.corelink.gpu.GpuSample;
 import org.corelink.node.Section.Sections;
 import org.corelink.node.alert.AlertReading;
+import org.corelink.node.gpu.GpuSample;
 import org.corelink.node.link.NetworkLink;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.system.SystemReading;

@@ -17,12 +17,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.gossip.Evidence;
 import org.corelink.gossip.RejectReason;
-import org.corelink.gpu.ThrottleReason;
 import org.corelink.node.Detail.Outage;
 import org.corelink.node.Detail.Outage.Neighbors;
 import org.corelink.node.Detail.Outage.Power;
 import org.corelink.node.Detail.Outage.Symptom;
 import org.corelink.node.Detail.Recovery.Action;
+import org.corelink.node.gpu.ThrottleReason;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.machine.PreviousBoot.End;
@@ -465,7 +465,7 @@ public final class LegacyText {
             case Detail.GpuMissing(String message) ->
                 gpus.isEmpty() ? (message.isEmpty() ? "GPU missing" : message) : "missing";
             case Detail.Recovery(Action action) -> Objects.requireNonNull(ACTIONS.get(action));
-            case Detail.Xid(int xid) -> "reports " + org.corelink.gpu.Xid.inWords(xid);
+            case Detail.Xid(int xid) -> "reports " + org.corelink.node.gpu.Xid.inWords(xid);
             case Detail.EccErrors(int count) ->
                 "has " + count + " more uncorrected memory error" + (count == 1 ? "" : "s");
             case Detail.Temperature(Integer celsius, boolean throttled) ->

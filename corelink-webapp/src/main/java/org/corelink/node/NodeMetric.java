@@ -1,7 +1,7 @@
 package org.corelink.node;
 
 import java.util.Map;
-import org.corelink.gpu.Unit;
+import org.corelink.node.gpu.Unit;
 import org.corelink.shared.EnumWords;
 import org.jspecify.annotations.Nullable;
 

@@ -3,22 +3,23 @@ package org.corelink.server;
 import jakarta.servlet.ServletContext;
 import java.util.List;
 import java.util.function.Predicate;
-import org.corelink.admin.AdminCommand;
-import org.corelink.admin.CommandForm;
-import org.corelink.admin.CommandRunner;
 import org.corelink.auth.SessionGuard;
 import org.corelink.auth.SignedInSession;
 import org.corelink.auth.StepUp;
-import org.corelink.console.Console;
-import org.corelink.feature.manager.ConnectorControl;
-import org.corelink.feature.manager.ConsoleCommands;
-import org.corelink.feature.manager.Eviction;
-import org.corelink.feature.manager.HtmlServlet;
-import org.corelink.feature.manager.ProcessControl;
-import org.corelink.feature.manager.SessionControl;
-import org.corelink.feature.manager.StatusServlet;
-import org.corelink.feature.manager.TextServlet;
-import org.corelink.feature.nodes.ClusterCa;
+import org.corelink.feature.admin.ConnectorControl;
+import org.corelink.feature.admin.ConsoleCommands;
+import org.corelink.feature.admin.Eviction;
+import org.corelink.feature.admin.HtmlServlet;
+import org.corelink.feature.admin.ProcessControl;
+import org.corelink.feature.admin.SessionControl;
+import org.corelink.feature.admin.StatusServlet;
+import org.corelink.feature.admin.TextServlet;
+import org.corelink.feature.admin.nodes.ClusterCa;
+import org.corelink.server.signin.LoginService;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.manager.AdminCommand;
+import org.corelink.ui.manager.CommandForm;
+import org.corelink.ui.manager.CommandRunner;
 
 /** Joins the manager to the container, and the forms of pages. */
 final class AdministrationWiring {

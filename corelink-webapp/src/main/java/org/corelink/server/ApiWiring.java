@@ -8,22 +8,23 @@ import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
-import org.corelink.api.AccessFilter;
-import org.corelink.api.Api;
-import org.corelink.api.ApiServlet;
-import org.corelink.api.Documents;
-import org.corelink.api.EventStreams;
-import org.corelink.api.HistoryResources;
-import org.corelink.api.Route;
-import org.corelink.api.Snapshot;
-import org.corelink.api.StreamServlet;
 import org.corelink.cluster.ClusterView;
-import org.corelink.console.Console;
-import org.corelink.console.ConsoleFacts;
-import org.corelink.console.ConsoleGossip;
-import org.corelink.history.EventRecorder;
-import org.corelink.history.ReadingRecorder;
-import org.corelink.history.readings.ReadingStore;
+import org.corelink.cluster.history.EventRecorder;
+import org.corelink.cluster.history.ReadingRecorder;
+import org.corelink.cluster.history.metric.ReadingStore;
+import org.corelink.server.signin.LoginService;
+import org.corelink.ui.api.AccessFilter;
+import org.corelink.ui.api.Api;
+import org.corelink.ui.api.ApiServlet;
+import org.corelink.ui.api.Documents;
+import org.corelink.ui.api.EventStreams;
+import org.corelink.ui.api.HistoryResources;
+import org.corelink.ui.api.Route;
+import org.corelink.ui.api.Snapshot;
+import org.corelink.ui.api.StreamServlet;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.ConsoleFacts;
+import org.corelink.ui.context.ConsoleGossip;
 
 /** Joins the interfaces for programs to the container. */
 final class ApiWiring {

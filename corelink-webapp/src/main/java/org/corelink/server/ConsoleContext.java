@@ -9,6 +9,15 @@ import org.apache.tomcat.JarScanFilter;
 import org.apache.tomcat.JarScanType;
 import org.apache.tomcat.JarScanner;
 import org.apache.tomcat.JarScannerCallback;
+import org.corelink.server.config.ServerConfig;
+import org.corelink.server.signin.ConsoleAuthenticator;
+import org.corelink.server.signin.ConsoleRealm;
+import org.corelink.server.signin.ConsoleSessions;
+import org.corelink.server.signin.LoginService;
+import org.corelink.server.signin.SessionCookie;
+import org.corelink.server.tomcat.AbortValve;
+import org.corelink.server.tomcat.ClassPathLoader;
+import org.corelink.server.tomcat.StaticFiles;
 
 /** The web application as Tomcat sees it: the exploded WAR, its realm, its sessions. */
 final class ConsoleContext {

@@ -12,18 +12,18 @@ import org.corelink.cluster.ClusterState;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.HeartbeatMatrix;
 import org.corelink.cluster.Summary;
-import org.corelink.console.Console;
-import org.corelink.console.ConsoleFacts;
-import org.corelink.console.ConsoleGossip;
-import org.corelink.feature.manager.ClusterControl;
-import org.corelink.feature.manager.ClusterControl.GossipReport;
-import org.corelink.feature.manager.ClusterControl.MemberEntry;
+import org.corelink.cluster.history.EventRecorder;
+import org.corelink.feature.admin.ClusterControl;
+import org.corelink.feature.admin.ClusterControl.GossipReport;
+import org.corelink.feature.admin.ClusterControl.MemberEntry;
 import org.corelink.gossip.Identity;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.Member;
 import org.corelink.gossip.MemberState;
-import org.corelink.history.EventRecorder;
-import org.corelink.live.LivePush;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.ConsoleFacts;
+import org.corelink.ui.context.ConsoleGossip;
+import org.corelink.ui.live.LivePush;
 
 /** The commands of the manager for the cluster and this node. */
 record ConsoleControl(Console console, Identity identity, OwnNode node, Supplier<Optional<Keyring>> keys)

@@ -5,9 +5,9 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterState;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.cluster.history.EventLog;
+import org.corelink.cluster.history.LastMinutes;
 import org.corelink.gossip.Mode;
-import org.corelink.history.EventLog;
-import org.corelink.history.LastMinutes;
 
 /** Collects problems that only a comparison shows: those of features, and of a lost node with its last minute. */
 final class Diagnosis {

@@ -21,13 +21,33 @@ import org.apache.catalina.core.StandardServer;
 import org.apache.catalina.startup.Tomcat;
 import org.apache.catalina.valves.ErrorReportValve;
 import org.apache.tomcat.util.modeler.Registry;
-import org.corelink.feature.nodes.ClusterCa;
-import org.corelink.feature.nodes.Installation;
-import org.corelink.files.FileErrors;
+import org.corelink.feature.admin.nodes.ClusterCa;
+import org.corelink.feature.admin.nodes.Installation;
 import org.corelink.server.Rehearsal.ClassCache;
-import org.corelink.server.TlsConnector.TlsFiles;
+import org.corelink.server.config.ServerConfig;
+import org.corelink.server.process.EndOnSignal;
+import org.corelink.server.signin.DisplayValve;
+import org.corelink.server.signin.FormerIdValve;
+import org.corelink.server.signin.LoginService;
+import org.corelink.server.signin.SessionCookie;
+import org.corelink.server.tomcat.AllowedAddressValve;
+import org.corelink.server.tomcat.CertificateWatch;
+import org.corelink.server.tomcat.ContextValve;
+import org.corelink.server.tomcat.HostNameValve;
+import org.corelink.server.tomcat.NodeTls;
+import org.corelink.server.tomcat.ParametersValve;
+import org.corelink.server.tomcat.PathValve;
+import org.corelink.server.tomcat.PlainWebSocketValve;
+import org.corelink.server.tomcat.SameOriginValve;
+import org.corelink.server.tomcat.SecurityHeadersValve;
+import org.corelink.server.tomcat.SiteTls;
+import org.corelink.server.tomcat.TlsConnector;
+import org.corelink.server.tomcat.TlsConnector.TlsFiles;
+import org.corelink.server.tomcat.TomcatConnector;
+import org.corelink.server.tomcat.TrustedProxies;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.StartException;
+import org.corelink.shared.files.FileErrors;
 
 /** The running web server with the console deployed in it. */
 public final class EmbeddedTomcat implements AutoCloseable {
@@ -165,7 +185,7 @@ public final class EmbeddedTomcat implements AutoCloseable {
     }
 
     /** Accepts connections of local programs only. */
-    static void limitToThisHost(Tomcat tomcat) {
+    public static void limitToThisHost(Tomcat tomcat) {
         tomcat.getConnector()
                 .setProperty("address", InetAddress.getLoopbackAddress().getHostAddress());
     }

@@ -2,18 +2,20 @@ package org.corelink.server;
 
 import java.io.IOException;
 import org.corelink.cluster.ClusterState;
-import org.corelink.console.Console;
-import org.corelink.console.ConsoleGossip;
-import org.corelink.console.Encryption;
-import org.corelink.feature.manager.ConnectorControl;
-import org.corelink.files.FolderWatch;
+import org.corelink.cluster.history.LastMinutes;
+import org.corelink.feature.admin.ConnectorControl;
 import org.corelink.gossip.GossipNode;
 import org.corelink.gossip.Mode;
-import org.corelink.history.LastMinutes;
+import org.corelink.server.config.ServerConfig;
 import org.corelink.server.gossip.CaWatch;
 import org.corelink.server.gossip.EncryptionService;
+import org.corelink.server.tomcat.CertificateWatch;
 import org.corelink.shared.StartException;
-import org.corelink.tls.TrustedCa;
+import org.corelink.shared.files.FolderWatch;
+import org.corelink.shared.tls.TrustedCa;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.ConsoleGossip;
+import org.corelink.ui.context.Encryption;
 
 /** Passes a new mode, new cluster keys and a new CA to the running parts of the server. */
 final class EncryptionWiring {

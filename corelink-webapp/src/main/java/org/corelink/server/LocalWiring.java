@@ -4,9 +4,6 @@ import jakarta.servlet.ServletContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import org.corelink.api.Api;
-import org.corelink.console.Console;
-import org.corelink.console.Encryption;
 import org.corelink.feature.alert.AlertService;
 import org.corelink.feature.alert.OwnCertificate;
 import org.corelink.feature.event.CardStore;
@@ -15,8 +12,13 @@ import org.corelink.feature.terminal.ServerFacts.Launch;
 import org.corelink.feature.terminal.TerminalFeature;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.kill.JobKiller;
-import org.corelink.local.LocalServer;
+import org.corelink.server.config.BrowserAccess;
+import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.Impure;
+import org.corelink.ui.api.Api;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.Encryption;
+import org.corelink.ui.terminal.LocalServer;
 
 /** Starts the endpoint for local commands. */
 @Impure

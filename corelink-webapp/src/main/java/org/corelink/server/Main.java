@@ -3,11 +3,16 @@ package org.corelink.server;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.corelink.cluster.simulation.SimulatedLab;
 import org.corelink.gossip.Mode;
+import org.corelink.server.config.ConsoleSettings;
+import org.corelink.server.config.ServerConfig;
+import org.corelink.server.config.Variables;
 import org.corelink.server.gossip.StoredKeyring;
 import org.corelink.server.gossip.StoredMode;
+import org.corelink.server.process.ServerLog;
+import org.corelink.server.signin.LoginService;
 import org.corelink.shared.StartException;
-import org.corelink.simulation.SimulatedLab;
 
 /** Entry point of the container: runs the server with settings from the environment until a signal stops it. */
 public final class Main {

@@ -3,7 +3,7 @@ package org.corelink.server;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Set;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.corelink.auth.pam.AccountCheck;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.PamQuestion;

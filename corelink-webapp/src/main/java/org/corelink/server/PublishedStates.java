@@ -3,8 +3,7 @@ package org.corelink.server;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Optional;
-import org.corelink.console.ConsoleGossip;
-import org.corelink.feature.usage.PublishedHours;
+import org.corelink.feature.usage.hours.PublishedHours;
 import org.corelink.gossip.GossipNode;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.Member;
@@ -14,6 +13,7 @@ import org.corelink.node.NodeState;
 import org.corelink.node.wire.NodeStateCodec.DecodedState;
 import org.corelink.node.wire.NodeStateCodec.StateDecoder;
 import org.corelink.node.wire.StateEncoder;
+import org.corelink.ui.context.ConsoleGossip;
 
 /** Encodes the state of this node for gossip, and decodes those of other nodes. */
 final class PublishedStates {

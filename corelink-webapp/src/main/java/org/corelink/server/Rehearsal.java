@@ -12,10 +12,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import org.corelink.auth.Role;
-import org.corelink.files.ErrorText;
+import org.corelink.auth.access.Role;
+import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.StartException;
-import org.corelink.tls.CaTrust;
+import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.tls.CaTrust;
 
 /**
  * A training run of the console for the JVM's class cache. It starts the server, signs in, and opens every page, so

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.corelink.feature.nodes.ClusterCa;
+import org.corelink.feature.admin.nodes.ClusterCa;
+import org.corelink.server.config.ServerConfig;
+import org.corelink.server.signin.LoginService;
+import org.corelink.server.tomcat.TomcatConnector;
 import org.corelink.shared.StartException;
 
 /**

@@ -9,7 +9,8 @@ import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.catalina.util.ServerInfo;
 import org.apache.tomcat.util.Diagnostics;
-import org.corelink.feature.manager.ProcessControl;
+import org.corelink.feature.admin.ProcessControl;
+import org.corelink.server.process.LogLevels;
 
 /** This process, as the manager sees it. */
 final class ServerProcessControl implements ProcessControl {

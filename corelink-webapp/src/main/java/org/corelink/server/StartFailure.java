@@ -6,8 +6,10 @@ import java.net.SocketException;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.catalina.LifecycleException;
-import org.corelink.files.ErrorText;
+import org.corelink.server.config.ServerConfig;
+import org.corelink.server.process.PortOwner;
 import org.corelink.shared.StartException;
+import org.corelink.shared.files.ErrorText;
 
 /** Puts the failures of Tomcat's start into words. */
 final class StartFailure {

@@ -12,16 +12,19 @@ import org.atmosphere.cpr.SessionSupport;
 import org.corelink.auth.ConsoleCookies;
 import org.corelink.auth.StepUp;
 import org.corelink.auth.StepUp.StepUpServlet;
-import org.corelink.console.Console;
-import org.corelink.console.ConsoleGossip;
 import org.corelink.gossip.NodeId;
-import org.corelink.live.JobChannel;
-import org.corelink.live.LivePush;
-import org.corelink.live.LiveServlet;
-import org.corelink.live.LiveServlet.EndWithSession;
-import org.corelink.live.SnapshotServlet;
+import org.corelink.server.config.ServerConfig;
+import org.corelink.server.signin.LoginService;
+import org.corelink.server.tomcat.CaCertificateServlet;
 import org.corelink.shared.StartException;
-import org.corelink.web.NodeAddress;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.ConsoleGossip;
+import org.corelink.ui.live.JobChannel;
+import org.corelink.ui.live.LivePush;
+import org.corelink.ui.live.LiveServlet;
+import org.corelink.ui.live.LiveServlet.EndWithSession;
+import org.corelink.ui.live.SnapshotServlet;
+import org.corelink.ui.page.node.NodeAddress;
 
 /**
  * Joins the application to its container: starts the {@link Console} with the application, ends it with it, and hands

@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.corelink.auth.Permission.Verdict;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.Role;
+import org.corelink.auth.access.Roles;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
 import org.junit.jupiter.api.Test;

@@ -15,6 +15,7 @@ import org.corelink.auth.PasswordCache.PasswordCheck.Refused;
 import org.corelink.auth.PasswordCache.PasswordCheck.TooMany;
 import org.corelink.auth.PasswordCache.PasswordCheck.Verdict;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.Role;
 import org.junit.jupiter.api.Test;
 
 class PasswordCacheTest {

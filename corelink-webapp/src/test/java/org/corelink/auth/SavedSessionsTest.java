@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.corelink.auth.SavedSessions.Moment;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.Role;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.corelink.auth.SignedInSession.UserPrincipal;
+import org.corelink.auth.access.Role;
 import org.junit.jupiter.api.Test;
 
 class SessionTableTest {

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.corelink.auth.LoginLinks.Created;
 import org.corelink.auth.LoginLinks.Requester;
-import org.corelink.console.Console;
 import org.corelink.server.ConsoleClient;
 import org.corelink.server.TestingConsole;
+import org.corelink.ui.context.Console;
 
 /** Creates and redeems sign-in links of an in-process {@link TestingConsole}, without the local endpoint. */
 public final class TestLinks {

@@ -14,6 +14,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemKind;
 import org.corelink.gossip.Condition;
 import org.corelink.gossip.Format;
 import org.corelink.gossip.Member;
@@ -25,8 +27,6 @@ import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
 import org.corelink.node.Detail;
 import org.corelink.node.NodeState;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemKind;
 import org.junit.jupiter.api.Test;
 
 class ClusterStateTest {

@@ -13,7 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.corelink.gossip.GossipConfig;
-import org.corelink.gpu.FakeNode;
+import org.corelink.node.gpu.FakeNode;
 import org.corelink.server.Neighbour;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestNetwork;

@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.corelink.gossip.Condition;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuReading;
-import org.corelink.gpu.PcieLink;
 import org.corelink.node.GossipReading;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeState;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuReading;
+import org.corelink.node.gpu.PcieLink;
 import org.corelink.node.label.Label;
 import org.jspecify.annotations.Nullable;
 

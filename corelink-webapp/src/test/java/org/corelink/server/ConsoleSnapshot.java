@@ -2,8 +2,8 @@ package org.corelink.server;
 
 import java.util.List;
 import java.util.Map;
-import org.corelink.live.Json;
-import org.corelink.live.ReceivedUpdate;
+import org.corelink.ui.live.Json;
+import org.corelink.ui.live.ReceivedUpdate;
 
 /**
  * The complete state of a console, as {@code live/snapshot} sends it.

@@ -10,7 +10,7 @@ import org.apache.catalina.connector.Response;
 import org.apache.catalina.valves.ValveBase;
 import org.apache.catalina.webresources.DirResourceSet;
 import org.apache.catalina.webresources.StandardRoot;
-import org.corelink.web.Assets;
+import org.corelink.ui.page.Assets;
 
 /**
  * The server for development: run or debug {@link #main} in an IDE. It serves pages, scripts and styles straight from

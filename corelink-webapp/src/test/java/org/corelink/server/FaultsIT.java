@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
-import org.corelink.live.ReceivedUpdate;
 import org.corelink.server.attack.RawHttp;
 import org.corelink.server.attack.Target;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.ui.live.ReceivedUpdate;
 import org.junit.jupiter.api.Test;
 
 /**

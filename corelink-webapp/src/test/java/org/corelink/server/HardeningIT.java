@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.corelink.server.attack.Attack;
 import org.corelink.server.attack.Target;
+import org.corelink.server.config.MinimumTls;
+import org.corelink.server.signin.BrokenTwin;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;

@@ -18,7 +18,7 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.corelink.auth.LoginLinks;
 import org.corelink.auth.TestLinks;
-import org.corelink.live.Json;
+import org.corelink.ui.live.Json;
 
 /** Misuses sign-in links, with a real account, real PAM, and the script that {@code corelink login} calls the server with. */
 final class LinkMisuse implements AutoCloseable {

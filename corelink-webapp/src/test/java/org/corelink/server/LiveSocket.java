@@ -11,8 +11,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.corelink.live.ReceivedUpdate;
 import org.corelink.testing.Eventually;
+import org.corelink.ui.live.ReceivedUpdate;
 import org.jspecify.annotations.Nullable;
 
 /** A page's WebSocket without the page. */

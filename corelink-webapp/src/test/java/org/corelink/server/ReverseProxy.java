@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.corelink.shared.tls.SiteCertificate.PemFiles;
 import org.corelink.testing.FreePorts;
-import org.corelink.tls.SiteCertificate.PemFiles;
 
 /** A web server of Debian as a process of its own, in front of a console, with the settings that the manual prints. */
 final class ReverseProxy implements AutoCloseable {

@@ -11,6 +11,9 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.compatibility.ReleasedInterface;
+import org.corelink.server.config.ConsoleSettings;
+import org.corelink.server.config.DeclaredOption;
+import org.corelink.server.config.OptionRecord;
 import org.junit.jupiter.api.Test;
 
 /** The settings and paths of the server of each release exist today. Only the sources name them without starting it. */

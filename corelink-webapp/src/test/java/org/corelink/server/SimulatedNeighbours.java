@@ -1,9 +1,9 @@
 package org.corelink.server;
 
 import java.io.IOException;
+import org.corelink.cluster.simulation.SimulatedLab;
+import org.corelink.cluster.simulation.SimulatedNodes;
 import org.corelink.gossip.GossipConfig;
-import org.corelink.simulation.SimulatedLab;
-import org.corelink.simulation.SimulatedNodes;
 
 /** Simulated nodes in the test's process, beside the console under test, so that its measured cost is its own. */
 public final class SimulatedNeighbours implements AutoCloseable {

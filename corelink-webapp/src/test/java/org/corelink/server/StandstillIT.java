@@ -21,10 +21,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import org.corelink.exec.FileServer;
-import org.corelink.exec.HungFolder;
-import org.corelink.exec.TestTerminal;
-import org.corelink.gpu.FakeNode;
+import org.corelink.node.gpu.FakeNode;
+import org.corelink.node.owner.FileServer;
+import org.corelink.node.syscall.HungFolder;
+import org.corelink.node.syscall.TestTerminal;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.Test;
 

@@ -27,7 +27,7 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
-import org.corelink.tls.SiteCertificate.PemFiles;
+import org.corelink.shared.tls.SiteCertificate.PemFiles;
 
 /**
  * A self-signed certificate for tests of the server.

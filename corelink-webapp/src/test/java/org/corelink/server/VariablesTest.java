@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import org.corelink.node.label.Label;
+import org.corelink.server.config.ServerConfig;
+import org.corelink.server.config.Variables;
 import org.corelink.shared.StartException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

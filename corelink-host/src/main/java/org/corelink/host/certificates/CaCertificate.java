@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.corelink.files.TypedText;
 import org.corelink.shared.Sha256;
+import org.corelink.shared.text.TypedText;
 
 /**
  * The certificate of the CA, for browsers.

@@ -9,10 +9,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.corelink.files.ErrorText;
 import org.corelink.host.certificates.CertificateAuthority.Validity;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ErrorText;
 import org.jspecify.annotations.Nullable;
 
 /** The folder {@code ca}: certificate and key of the cluster's CA. Under the lock of the store. */

@@ -8,10 +8,10 @@ import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.corelink.files.ErrorText;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
-import org.corelink.tls.CaHistory;
+import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.tls.CaHistory;
 
 /** Writes the {@link CaHistory} of a directory. Under the lock of the store. */
 @Impure

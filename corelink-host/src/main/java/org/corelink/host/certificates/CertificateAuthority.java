@@ -34,7 +34,7 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.corelink.tls.PairedKeys;
+import org.corelink.shared.tls.PairedKeys;
 
 /**
  * Issues certificates: EC P-256 keys, signatures with SHA-256, profiles of RFC 5280.

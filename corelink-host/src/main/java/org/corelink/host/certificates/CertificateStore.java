@@ -15,14 +15,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.corelink.auth.TokenFile;
-import org.corelink.files.FileErrors;
-import org.corelink.files.SecretFile;
-import org.corelink.files.SettingsFile;
-import org.corelink.history.SeenNodes;
+import org.corelink.auth.access.TokenFile;
+import org.corelink.cluster.history.SeenNodes;
 import org.corelink.node.system.DataDisk;
 import org.corelink.server.gossip.EncryptionOrder;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.SecretFile;
+import org.corelink.shared.files.SettingsFile;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -17,9 +17,9 @@ import org.bouncycastle.asn1.x500.RDN;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
-import org.corelink.files.ErrorText;
 import org.corelink.host.certificates.CertificateAuthority.Validity;
 import org.corelink.host.certificates.RequestRules.RejectedException;
+import org.corelink.shared.files.ErrorText;
 
 /** Validates certificates from the network. */
 public final class CertificateValidation {

@@ -14,7 +14,6 @@ import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.corelink.files.FileErrors;
 import org.corelink.gossip.GroupKey;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.Mode;
@@ -26,6 +25,7 @@ import org.corelink.server.gossip.StoredKeyring;
 import org.corelink.server.gossip.StoredMode;
 import org.corelink.shared.Impure;
 import org.corelink.shared.StartException;
+import org.corelink.shared.files.FileErrors;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,13 +14,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import org.corelink.files.FileErrors;
-import org.corelink.files.ShellWord;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
 import org.corelink.shared.OthersMay;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.RegularFile;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,12 +13,12 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.files.SettingsFile;
-import org.corelink.files.SettingsFile.SettingsEntry;
-import org.corelink.files.ShellWord;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.HostNames.HostId;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.SettingsFile;
+import org.corelink.shared.files.SettingsFile.SettingsEntry;
+import org.corelink.shared.text.ShellWord;
 
 /**
  * Finds the folder of a host by the host's id. So a host keeps its keys and settings when its name changes, also if several

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.corelink.files.AddressRange;
 import org.corelink.shared.Sha256;
+import org.corelink.shared.text.AddressRange;
 import org.jspecify.annotations.Nullable;
 
 /**

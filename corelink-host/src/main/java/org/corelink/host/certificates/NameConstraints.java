@@ -17,7 +17,7 @@ import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.util.Arrays;
-import org.corelink.files.AddressRange;
+import org.corelink.shared.text.AddressRange;
 
 /**
  * The names and addresses that a CA can certify (RFC 5280, 4.2.1.10). Browsers with this CA reject its certificates for

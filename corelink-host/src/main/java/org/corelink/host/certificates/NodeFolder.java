@@ -24,13 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.corelink.files.ErrorText;
 import org.corelink.host.certificates.CaCertificate.CaHash;
 import org.corelink.host.certificates.CertificateAuthority.Validity;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
-import org.corelink.tls.CaTrust.PemCertificate;
-import org.corelink.tls.SiteCertificate;
+import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.tls.CaTrust.PemCertificate;
+import org.corelink.shared.tls.SiteCertificate;
 import org.jspecify.annotations.Nullable;
 
 /**

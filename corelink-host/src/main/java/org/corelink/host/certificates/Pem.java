@@ -26,9 +26,9 @@ import org.bouncycastle.openssl.PEMParser;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemReader;
 import org.bouncycastle.util.io.pem.PemWriter;
-import org.corelink.files.ErrorText;
 import org.corelink.host.certificates.CertificateStore.StoreException;
-import org.corelink.tls.PairedKeys;
+import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.tls.PairedKeys;
 
 /** Keys and certificates as text (RFC 7468). */
 public final class Pem {

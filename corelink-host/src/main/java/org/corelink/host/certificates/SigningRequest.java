@@ -31,7 +31,7 @@ import org.bouncycastle.pkcs.PKCS10CertificationRequest;
 import org.bouncycastle.pkcs.PKCSException;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.corelink.host.certificates.RequestRules.RejectedException;
-import org.corelink.tls.PairedKeys;
+import org.corelink.shared.tls.PairedKeys;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,10 +9,10 @@ import java.nio.file.StandardOpenOption;
 import java.security.GeneralSecurityException;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
-import org.corelink.files.FileErrors;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
 import org.corelink.shared.RegularFile;
+import org.corelink.shared.files.FileErrors;
 
 /** The data folder of a CoreLink user, with the lock for all writers. Any thread and process. */
 @Impure

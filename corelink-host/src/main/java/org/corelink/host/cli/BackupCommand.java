@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.files.FileErrors;
-import org.corelink.files.ShellWord;
 import org.corelink.host.cli.DataArchive.ArchiveException;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

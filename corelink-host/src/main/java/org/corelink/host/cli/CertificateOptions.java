@@ -5,10 +5,10 @@ import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.certificates.KeyedCertificate;
-import org.corelink.server.SiteFiles;
+import org.corelink.server.config.SiteFiles;
 import org.corelink.shared.StartException;
-import org.corelink.tls.SiteCertificate;
-import org.corelink.tls.SiteCertificate.PemFiles;
+import org.corelink.shared.tls.SiteCertificate;
+import org.corelink.shared.tls.SiteCertificate.PemFiles;
 
 /** The options for a certificate that browsers trust already. */
 record CertificateOptions(SiteFiles given) {

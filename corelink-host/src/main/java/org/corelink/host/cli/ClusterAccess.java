@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
-import org.corelink.files.FileErrors;
 import org.corelink.host.certificates.CaCertificate;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
@@ -30,8 +29,9 @@ import org.corelink.host.terminal.ConsoleReport;
 import org.corelink.host.terminal.LocalClient;
 import org.corelink.host.terminal.LocalConsoleClient;
 import org.corelink.host.terminal.Terminal;
-import org.corelink.local.LocalReply;
 import org.corelink.shared.JsonObject;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.ui.terminal.LocalReply;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,14 +3,14 @@ package org.corelink.host.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.corelink.exec.ProgramRunner;
-import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.cli.DataFolder.Origin;
 import org.corelink.host.machine.Docker;
 import org.corelink.host.machine.HostFacts.InvokingUser;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.node.exec.ProgramRunner;
+import org.corelink.shared.files.SettingsFile.SettingsException;
 
 /**
  * The environment of a command.

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.certificates.NodeCertificate;
 import org.corelink.host.terminal.Terminal;
-import org.corelink.server.BrowserAccess;
 import org.corelink.server.Version;
-import org.corelink.tls.SiteCertificate;
+import org.corelink.server.config.BrowserAccess;
+import org.corelink.shared.tls.SiteCertificate;
 
 /** Prints the addresses and the CA of a console that was started just now. */
 final class ConsoleAddresses {

@@ -1,8 +1,8 @@
 package org.corelink.host.cli;
 
-import org.corelink.feature.nodes.ClusterCa;
+import org.corelink.feature.admin.nodes.ClusterCa;
 import org.corelink.server.EmbeddedTomcat;
-import org.corelink.server.ServerConfig;
+import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.StartException;
 
 /** A running web console. */

@@ -3,10 +3,10 @@ package org.corelink.host.cli;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.corelink.files.ShellWord;
 import org.corelink.host.machine.ContainerSpec;
 import org.corelink.host.machine.ContainerState;
 import org.corelink.host.machine.ContainerState.Origin;
+import org.corelink.shared.text.ShellWord;
 
 /** Asks before a command changes a container that only has the name of its own. Without a terminal, the answer is no. */
 record ContainerConsent(CommandContext context) {

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.corelink.files.ErrorText;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.files.ErrorText;
 
 /** Saves the stack trace of a bug to a file, so that it stays out of the terminal. */
 @Impure

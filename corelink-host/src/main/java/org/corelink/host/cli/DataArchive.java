@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramResult;
-import org.corelink.exec.ProgramResult.Ended;
-import org.corelink.exec.ProgramRunner;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.exec.ProgramResult.Ended;
+import org.corelink.node.exec.ProgramRunner;
 import org.corelink.shared.PrivateFile;
 
 /** A data folder in a file of GNU tar. */

@@ -5,9 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.corelink.files.SettingsFile.SettingsException;
-import org.corelink.files.ShellWord;
 import org.corelink.host.machine.HostFacts.InvokingUser;
+import org.corelink.shared.files.SettingsFile.SettingsException;
+import org.corelink.shared.text.ShellWord;
 
 /**
  * The data folder of a command. A new node starts open, with a new CA and without roles. So a folder is only filled where this is

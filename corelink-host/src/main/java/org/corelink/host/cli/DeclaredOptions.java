@@ -2,9 +2,9 @@ package org.corelink.host.cli;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.corelink.server.ConsoleOption;
-import org.corelink.server.DeclaredOption;
-import org.corelink.server.OptionRecord;
+import org.corelink.server.config.ConsoleOption;
+import org.corelink.server.config.DeclaredOption;
+import org.corelink.server.config.OptionRecord;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 

@@ -1,8 +1,8 @@
 package org.corelink.host.cli;
 
 import java.io.IOException;
-import org.corelink.feature.manager.Eviction.Evicted;
-import org.corelink.feature.manager.Eviction.RefusedEvictionException;
+import org.corelink.feature.admin.Eviction.Evicted;
+import org.corelink.feature.admin.Eviction.RefusedEvictionException;
 import org.corelink.host.enrolment.StoreEviction;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Terminal;

@@ -10,7 +10,7 @@ import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.cli.PortOptions.ConsolePortOption;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.shared.JsonFields;
-import org.corelink.tls.CaInstallSteps;
+import org.corelink.shared.tls.CaInstallSteps;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -8,7 +8,7 @@ import org.corelink.cluster.MissingNodes;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.host.certificates.HostNames.Attachment;
 import org.corelink.host.terminal.Terminal;
-import org.corelink.server.GossipSettings;
+import org.corelink.server.config.GossipSettings;
 
 /** The options for gossip on this host. */
 record GossipOptions(GossipSettings given) {

@@ -10,7 +10,7 @@ import org.corelink.host.cli.PortOptions.ConsolePortOption;
 import org.corelink.host.terminal.ClusterSource;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.LocalClient;
-import org.corelink.local.LocalReply;
+import org.corelink.ui.terminal.LocalReply;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

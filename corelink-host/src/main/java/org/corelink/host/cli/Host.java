@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.exec.ProgramRunner;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.MulticastCheck;
 import org.corelink.host.certificates.CertificateStore;
@@ -16,6 +15,7 @@ import org.corelink.host.machine.HostFacts;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.host.terminal.ConsoleClient;
+import org.corelink.node.exec.ProgramRunner;
 
 /** This host, for commands. */
 public interface Host {

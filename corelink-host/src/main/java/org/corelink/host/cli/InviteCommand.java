@@ -3,7 +3,7 @@ package org.corelink.host.cli;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.corelink.feature.nodes.Installation;
+import org.corelink.feature.admin.nodes.Installation;
 import org.corelink.gossip.Mode;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;

@@ -4,8 +4,8 @@ import java.util.List;
 import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.job.command.JobLookup;
 import org.corelink.job.command.JobSyntax;
-import org.corelink.local.CommandSyntax;
-import org.corelink.local.LocalReply;
+import org.corelink.ui.terminal.CommandSyntax;
+import org.corelink.ui.terminal.LocalReply;
 
 /** {@code corelink logs}, {@code wait} and {@code kill}. {@code lib/local} runs them, and only comes here for help or if the server can't. */
 final class JobControlCommand extends ClusterCommand {

@@ -3,7 +3,7 @@ package org.corelink.host.cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import org.corelink.feature.terminal.TerminalSyntax;
+import org.corelink.cluster.search.JobQuery;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.terminal.ClusterSource;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
@@ -12,9 +12,9 @@ import org.corelink.job.command.JobTable;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
 import org.corelink.job.list.JobPeriod;
-import org.corelink.local.CommandException;
-import org.corelink.local.CommandSyntax;
-import org.corelink.search.JobQuery;
+import org.corelink.ui.table.TerminalSyntax;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.CommandSyntax;
 
 /** {@code corelink jobs}: lists jobs, the queue and reservations. */
 final class JobsCommand extends ClusterCommand {

@@ -10,7 +10,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.auth.pam.PamCommand.ClassPathEntry;
-import org.corelink.exec.ProgramRunner;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.MulticastCheck;
 import org.corelink.gossip.net.MulticastListener;
@@ -28,7 +27,8 @@ import org.corelink.host.machine.HostSurvey;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.host.terminal.ConsoleClient;
 import org.corelink.host.terminal.HttpsConsoleClient;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.exec.ProgramRunner;
+import org.corelink.node.linux.ProcFiles;
 import org.jspecify.annotations.Nullable;
 
 /** The host of this process. */

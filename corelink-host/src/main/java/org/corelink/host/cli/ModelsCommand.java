@@ -4,12 +4,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.corelink.feature.terminal.ModelList;
-import org.corelink.feature.terminal.TerminalSyntax;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.terminal.ClusterSource;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Terminal;
-import org.corelink.local.CommandSyntax;
+import org.corelink.ui.table.TerminalSyntax;
+import org.corelink.ui.terminal.CommandSyntax;
 
 /** {@code corelink models}: prints the served models of the cluster. */
 final class ModelsCommand extends ClusterCommand {

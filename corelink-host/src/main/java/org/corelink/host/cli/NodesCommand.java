@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.OptionalInt;
+import org.corelink.cluster.search.RowSelection;
 import org.corelink.feature.terminal.NodeList;
 import org.corelink.feature.terminal.NodesOptions;
 import org.corelink.feature.terminal.NodesOptions.Output;
@@ -12,9 +13,8 @@ import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.terminal.ClusterSource;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Terminal;
-import org.corelink.local.CommandException;
-import org.corelink.local.CommandSyntax;
-import org.corelink.search.RowSelection;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.CommandSyntax;
 
 /** {@code corelink nodes}: prints a table of the cluster. */
 class NodesCommand extends ClusterCommand {

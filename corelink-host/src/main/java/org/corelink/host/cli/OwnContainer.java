@@ -6,13 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
-import org.corelink.files.ForeignFile;
-import org.corelink.files.ShellWord;
 import org.corelink.host.machine.ContainerSpec;
 import org.corelink.host.machine.ImageBuild;
 import org.corelink.host.machine.ImageServer;
 import org.corelink.server.Version;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.files.ForeignFile;
+import org.corelink.shared.text.ShellWord;
 
 /**
  * The container of CoreLink in which this command runs. It has neither Docker nor the host's files, so advice names commands for the host.

@@ -4,13 +4,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.corelink.files.FileErrors;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.enrolment.Endpoint;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.files.FileErrors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

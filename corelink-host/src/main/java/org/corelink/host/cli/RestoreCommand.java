@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.files.ShellWord;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.cli.DataArchive.ArchiveException;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 

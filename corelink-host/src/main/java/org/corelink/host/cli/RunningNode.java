@@ -5,14 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.feature.nodes.Installation;
-import org.corelink.feature.nodes.NodeSetup;
+import org.corelink.feature.admin.nodes.Installation;
+import org.corelink.feature.admin.nodes.NodeSetup;
 import org.corelink.host.cli.DataFolder.Origin;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException.Cause;
 import org.corelink.host.terminal.LocalClient;
-import org.corelink.local.LocalReply;
 import org.corelink.shared.Impure;
+import org.corelink.ui.terminal.LocalReply;
 
 /** Finds the data directory and the name of the server on this node, so that a command changes the keys that the server uses. */
 @Impure

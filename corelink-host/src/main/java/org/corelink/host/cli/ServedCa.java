@@ -11,7 +11,7 @@ import org.corelink.host.certificates.CaCertificate;
 import org.corelink.host.certificates.Pem;
 import org.corelink.host.terminal.ConsoleClient;
 import org.corelink.shared.PrivateFile;
-import org.corelink.tls.CaTrust.PemCertificate;
+import org.corelink.shared.tls.CaTrust.PemCertificate;
 
 /**
  * The CA certificate that the console on a port of this host gives to everybody.

@@ -2,7 +2,6 @@ package org.corelink.host.cli;
 
 import java.io.IOException;
 import org.corelink.feature.terminal.NodesOptions;
-import org.corelink.feature.terminal.TerminalSyntax;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.machine.InterruptOnSignal;
@@ -10,7 +9,8 @@ import org.corelink.host.terminal.ClusterSource;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.host.terminal.Top;
-import org.corelink.local.CommandException;
+import org.corelink.ui.table.TerminalSyntax;
+import org.corelink.ui.terminal.CommandException;
 
 /** {@code corelink top}: shows the cluster live in the terminal. */
 final class TopCommand extends NodesCommand {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramRunner;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramRunner;
 
 /**
  * Names for files and folders that get their final name when they are complete. The name has the process id of its command, so that

@@ -10,10 +10,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import org.corelink.files.BlockingThreads;
-import org.corelink.history.SeenNodes.SeenNode;
+import org.corelink.cluster.history.SeenNodes.SeenNode;
 import org.corelink.host.certificates.Enrolment.CaMembership;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.BlockingThreads;
 
 /**
  * Finds the CA of a joined node at a new address. Every node whose gossip arrives here is a candidate, and the certificate of

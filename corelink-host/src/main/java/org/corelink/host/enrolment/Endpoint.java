@@ -3,7 +3,7 @@ package org.corelink.host.enrolment;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.files.TypedText;
+import org.corelink.shared.text.TypedText;
 
 /**
  * The address of an invitation or a CA.

@@ -15,10 +15,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
-import org.corelink.files.TypedText;
 import org.corelink.host.certificates.RequestRules.RejectedException;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.Sha256;
+import org.corelink.shared.text.TypedText;
 import org.jspecify.annotations.Nullable;
 
 /**

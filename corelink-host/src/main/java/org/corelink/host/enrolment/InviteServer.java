@@ -9,12 +9,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import org.corelink.files.ErrorText;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.KeyedCertificate;
 import org.corelink.host.certificates.RequestRules.RejectedException;
 import org.corelink.host.enrolment.MessageFields.Rejection;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ErrorText;
 
 /** Listens for nodes that join by an invitation. A thread for each connection. */
 @Impure

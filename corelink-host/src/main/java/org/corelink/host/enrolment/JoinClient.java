@@ -15,7 +15,6 @@ import java.time.InstantSource;
 import java.util.List;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.corelink.files.ErrorText;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.Mode;
 import org.corelink.host.certificates.CaCertificate.CaHash;
@@ -37,6 +36,7 @@ import org.corelink.host.enrolment.MessageFields.Bytes;
 import org.corelink.host.enrolment.TrustManagers.PinnedTrust;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.shared.files.ErrorText;
 
 /** Lets this node join a cluster. Blocks until the deadline of the connection at most. */
 @Impure

@@ -1,7 +1,7 @@
 package org.corelink.host.enrolment;
 
-import org.corelink.files.ErrorText;
 import org.corelink.host.certificates.RequestRules.RejectedException;
+import org.corelink.shared.files.ErrorText;
 import org.jspecify.annotations.Nullable;
 
 /** Inviting, joining or renewing failed. The message states the cause and the next step for the user. */

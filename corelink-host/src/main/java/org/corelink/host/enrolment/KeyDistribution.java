@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.history.SeenNodes;
+import org.corelink.cluster.history.SeenNodes;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.HostNames;

@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.corelink.files.ErrorText;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.Enrolment;
@@ -16,6 +15,7 @@ import org.corelink.host.certificates.HostNames.Attachment;
 import org.corelink.host.certificates.JoinedNodes;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.shared.files.ErrorText;
 import org.jspecify.annotations.Nullable;
 
 /**

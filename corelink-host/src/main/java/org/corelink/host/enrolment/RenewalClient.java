@@ -12,7 +12,6 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import org.corelink.files.ErrorText;
 import org.corelink.gossip.Keyring;
 import org.corelink.host.certificates.CertificateNames;
 import org.corelink.host.certificates.CertificateValidation;
@@ -27,6 +26,7 @@ import org.corelink.host.enrolment.RenewalMessages.RenewalResponse;
 import org.corelink.host.enrolment.TrustManagers.IssuerTrust;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.shared.files.ErrorText;
 
 /** Sends the requests of a joined node to the CA. Each request blocks until its deadline at most. */
 @Impure

@@ -7,9 +7,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.feature.nodes.ClusterCa;
-import org.corelink.feature.nodes.Installation;
-import org.corelink.files.ErrorText;
+import org.corelink.feature.admin.nodes.ClusterCa;
+import org.corelink.feature.admin.nodes.Installation;
 import org.corelink.gossip.Mode;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
@@ -17,6 +16,7 @@ import org.corelink.host.certificates.GroupKeyStore;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.enrolment.InviteServer.Outcome;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ErrorText;
 
 /** Gives the server of {@code corelink serve} the CA in its data directory. */
 @Impure

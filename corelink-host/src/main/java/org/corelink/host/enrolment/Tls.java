@@ -26,7 +26,7 @@ import org.corelink.host.certificates.Pem;
 import org.corelink.host.enrolment.MessageFields.Bytes;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
-import org.corelink.tls.CaTrust.PemCertificate;
+import org.corelink.shared.tls.CaTrust.PemCertificate;
 import org.jspecify.annotations.Nullable;
 
 /** A connection of TLS 1.3 for one request and its response. */

@@ -16,11 +16,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
-import org.corelink.files.BlockingThreads;
-import org.corelink.files.ErrorText;
-import org.corelink.files.FileErrors;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.shared.files.BlockingThreads;
+import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.files.FileErrors;
 
 /**
  * Listens on a port of all interfaces. Each connection has its own thread and a time limit, and their number is limited.

@@ -9,7 +9,7 @@ import javax.net.ssl.X509TrustManager;
 import org.corelink.host.certificates.CaCertificate.CaHash;
 import org.corelink.host.certificates.CertificateValidation;
 import org.corelink.shared.Impure;
-import org.corelink.tls.ServerTrust;
+import org.corelink.shared.tls.ServerTrust;
 
 /** The rules by which a node accepts the certificate at the other end. The TLS library calls them in the handshake. */
 @Impure

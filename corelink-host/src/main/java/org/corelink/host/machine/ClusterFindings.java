@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.cluster.MissingNodes;
+import org.corelink.cluster.simulation.SimulatedNodes;
 import org.corelink.gossip.Condition;
 import org.corelink.gossip.Format;
 import org.corelink.gossip.GossipStatus;
@@ -14,7 +15,6 @@ import org.corelink.gossip.MulticastCheck;
 import org.corelink.gossip.MulticastCheck.Sender;
 import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.RejectedSource;
-import org.corelink.simulation.SimulatedNodes;
 
 /** Lists the nodes from which this host receives datagrams, and reasons for missing nodes. */
 public final class ClusterFindings {

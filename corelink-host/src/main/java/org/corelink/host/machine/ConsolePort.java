@@ -14,9 +14,9 @@ import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.Optional;
-import org.corelink.server.ConsolePath;
+import org.corelink.server.config.ConsolePath;
 import org.corelink.shared.Impure;
-import org.corelink.tls.CaTrust;
+import org.corelink.shared.tls.CaTrust;
 
 /** Asks a TCP port whether it is that of a console. */
 @Impure

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.corelink.host.certificates.CertificateStore;
-import org.corelink.server.ConsoleSettings;
+import org.corelink.server.config.ConsoleSettings;
 
 /**
  * The settings of the container.

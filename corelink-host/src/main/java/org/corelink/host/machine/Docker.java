@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramResult;
-import org.corelink.exec.ProgramRunner;
 import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.ImageBuild.ImageLabels;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.exec.ProgramRunner;
 
 /**
  * CoreLink's image and container, through the program {@code docker}. Any thread; each call blocks until Docker answers,

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProgramResult;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
+import org.corelink.node.exec.ProgramResult;
 
 /** Checks whether Docker is installed, new enough, and usable by this user. */
 final class DockerFindings {

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.exec.ProgramResult;
+import org.corelink.node.exec.ProgramResult;
 import org.jspecify.annotations.Nullable;
 
 /** Checks whether the GPU driver works, and whether a container can use the GPUs. */

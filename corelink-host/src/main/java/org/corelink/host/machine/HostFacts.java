@@ -3,9 +3,9 @@ package org.corelink.host.machine;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.corelink.exec.ProgramResult;
-import org.corelink.files.AddressRange;
 import org.corelink.node.clock.ClockReading;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.shared.text.AddressRange;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,18 +22,18 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.ChildProcess;
-import org.corelink.exec.Command;
-import org.corelink.exec.PasswdFile;
-import org.corelink.files.ForeignFile;
-import org.corelink.files.TimedReads;
 import org.corelink.gossip.net.NetworkInterfaces;
 import org.corelink.host.certificates.HostNames.Attachment;
 import org.corelink.host.certificates.HostNames.HostId;
 import org.corelink.host.machine.HostFacts.InvokingUser;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
-import org.corelink.server.PortOwner;
+import org.corelink.node.exec.ChildProcess;
+import org.corelink.node.exec.Command;
+import org.corelink.node.owner.PasswdFile;
+import org.corelink.server.process.PortOwner;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ForeignFile;
+import org.corelink.shared.files.TimedReads;
 import org.jspecify.annotations.Nullable;
 
 /** Reads facts about this host and this process. Blocks for {@value #NAME_SERVER_SECONDS} s at most. */

@@ -15,12 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramResult;
-import org.corelink.exec.ProgramRunner;
-import org.corelink.files.AddressRange;
 import org.corelink.gossip.net.NetworkInterfaces;
-import org.corelink.gpu.host.GpuVendor;
 import org.corelink.host.certificates.HostNames.Attachment;
 import org.corelink.host.machine.HostFacts.DockerFacts;
 import org.corelink.host.machine.HostFacts.DockerFacts.SocketAccess;
@@ -29,8 +24,13 @@ import org.corelink.host.machine.HostFacts.NetworkFacts;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.node.clock.ClockReading;
 import org.corelink.node.clock.HostClock;
-import org.corelink.server.PortOwner;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.exec.ProgramRunner;
+import org.corelink.node.gpu.host.GpuVendor;
+import org.corelink.server.process.PortOwner;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.AddressRange;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the facts for {@link Prerequisites}. Blocks while external programs run, each with a time limit. */

@@ -1,7 +1,7 @@
 package org.corelink.host.machine;
 
 import java.util.concurrent.CountDownLatch;
-import org.corelink.server.EndOnSignal;
+import org.corelink.server.process.EndOnSignal;
 import org.corelink.shared.Impure;
 
 /** Runs a command that ends by Ctrl-C or SIGTERM with exit code 0. */

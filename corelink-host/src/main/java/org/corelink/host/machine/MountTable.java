@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.corelink.linux.FstabEntry;
-import org.corelink.linux.Mount;
+import org.corelink.node.linux.FstabEntry;
+import org.corelink.node.linux.Mount;
 
 /**
  * The file systems that this host should have and those that it has, from {@code /etc/fstab} (fstab(5)) and

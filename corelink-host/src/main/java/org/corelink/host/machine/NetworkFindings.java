@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.exec.ProgramResult;
 import org.corelink.host.machine.HostFacts.NetworkFacts;
 import org.corelink.host.machine.Prerequisites.Requirements;
+import org.corelink.node.exec.ProgramResult;
 import org.jspecify.annotations.Nullable;
 
 /** Checks ports, the firewall, and the connection to a LAN. */

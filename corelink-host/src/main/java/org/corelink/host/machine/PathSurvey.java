@@ -11,10 +11,10 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.stream.Stream;
-import org.corelink.files.AddressRange;
 import org.corelink.host.certificates.HostNames.Attachment;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.AddressRange;
 
 /** Tests the path from this host to another node. */
 @Impure

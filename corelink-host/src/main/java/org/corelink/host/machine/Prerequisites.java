@@ -3,9 +3,9 @@ package org.corelink.host.machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.corelink.exec.ExitStatuses;
 import org.corelink.host.machine.Finding.Severity;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
+import org.corelink.node.syscall.ExitStatuses;
 
 /** Checks whether this host has what CoreLink needs. */
 public final class Prerequisites {

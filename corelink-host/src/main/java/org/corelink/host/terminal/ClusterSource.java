@@ -2,17 +2,17 @@ package org.corelink.host.terminal;
 
 import java.io.IOException;
 import java.util.Map;
-import org.corelink.feature.terminal.Listing;
-import org.corelink.feature.terminal.StyledLine;
-import org.corelink.feature.terminal.TableColumns;
+import org.corelink.cluster.search.RowSelection;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException.Cause;
 import org.corelink.host.terminal.ConsoleClient.LateResponseException;
 import org.corelink.host.terminal.ConsoleClient.Response;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
-import org.corelink.search.RowSelection;
 import org.corelink.shared.JsonObject;
+import org.corelink.ui.table.Listing;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.table.TableColumns;
 
 /**
  * The state of the cluster, from the API of a console.

@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import org.corelink.host.terminal.ConsoleClient.Response;
-import org.corelink.server.ConsolePath;
+import org.corelink.server.config.ConsolePath;
 import org.corelink.shared.Impure;
-import org.corelink.tls.CaTrust;
+import org.corelink.shared.tls.CaTrust;
 
 /** A client for a console on this host. */
 @Impure

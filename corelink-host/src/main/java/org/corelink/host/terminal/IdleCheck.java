@@ -10,15 +10,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.corelink.feature.sleep.CurrentUse;
-import org.corelink.feature.sleep.HostUse;
-import org.corelink.feature.sleep.HostUse.Kind;
-import org.corelink.feature.sleep.UseHistory;
-import org.corelink.feature.sleep.WakeOnLanSetting;
-import org.corelink.files.TypedDuration;
+import org.corelink.feature.maintenance.CurrentUse;
+import org.corelink.feature.maintenance.HostUse;
+import org.corelink.feature.maintenance.HostUse.Kind;
+import org.corelink.feature.maintenance.UseHistory;
+import org.corelink.feature.maintenance.WakeOnLanSetting;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
-import org.corelink.linux.Uptime;
+import org.corelink.node.linux.Uptime;
 import org.corelink.shared.JsonObject;
+import org.corelink.shared.text.TypedDuration;
 
 /**
  * Decides whether this node has been idle for long enough, and can be woken again. Anything unknown counts as use.

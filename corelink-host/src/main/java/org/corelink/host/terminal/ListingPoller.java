@@ -1,11 +1,11 @@
 package org.corelink.host.terminal;
 
 import java.time.Duration;
-import org.corelink.feature.terminal.Listing;
+import org.corelink.cluster.search.RowSelection;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
-import org.corelink.search.RowSelection;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.ui.table.Listing;
 
 /** Requests the selected rows from the console every two seconds. With its own thread. */
 @Impure

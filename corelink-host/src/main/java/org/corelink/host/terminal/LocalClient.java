@@ -6,13 +6,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.exec.ChildProcess;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramResult;
-import org.corelink.exec.ProgramRunner;
 import org.corelink.host.machine.ContainerSpec;
-import org.corelink.local.LocalReply;
+import org.corelink.node.exec.ChildProcess;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.exec.ProgramRunner;
 import org.corelink.shared.Impure;
+import org.corelink.ui.terminal.LocalReply;
 
 /**
  * Runs commands in the server on this node. The script {@code lib/local} finds the server and proves who is calling.

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.corelink.feature.terminal.Listing;
-import org.corelink.local.LocalReply;
+import org.corelink.ui.table.Listing;
+import org.corelink.ui.terminal.LocalReply;
 
 /** Reads the API through the local endpoint, which needs neither TLS nor a password. */
 public record LocalConsoleClient(LocalClient local) implements ConsoleClient {

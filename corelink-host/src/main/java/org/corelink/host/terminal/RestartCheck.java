@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Column;
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.Availability.Reason;
+import org.corelink.cluster.search.RowSelection;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.label.RestartNotice;
-import org.corelink.search.RowSelection;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonObject;
 

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SequencedMap;
-import org.corelink.feature.terminal.StyledLine;
-import org.corelink.feature.terminal.TextTable;
-import org.corelink.feature.terminal.TextTable.Entry;
-import org.corelink.feature.terminal.TextTable.Field;
+import org.corelink.cluster.fit.FitAnswer;
+import org.corelink.cluster.fit.ModelSize;
+import org.corelink.cluster.fit.RoomReport;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
-import org.corelink.local.ClientTerminal;
-import org.corelink.local.TerminalTime;
-import org.corelink.search.fit.FitAnswer;
-import org.corelink.search.fit.ModelSize;
-import org.corelink.search.fit.RoomReport;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.table.TextTable;
+import org.corelink.ui.table.TextTable.Entry;
+import org.corelink.ui.table.TextTable.Field;
+import org.corelink.ui.terminal.ClientTerminal;
+import org.corelink.ui.terminal.TerminalTime;
 
 /** The output of {@code corelink fits}: the answer, the nodes with room, and the estimate. */
 public record RoomList(FitAnswer answer, ClientTerminal terminal, Instant now) {

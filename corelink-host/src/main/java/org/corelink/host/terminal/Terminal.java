@@ -4,7 +4,7 @@ import java.time.ZoneId;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.corelink.host.machine.Finding.Severity;
-import org.corelink.local.ClientTerminal;
+import org.corelink.ui.terminal.ClientTerminal;
 
 /** The input and output of a command. All lines are without a line feed. Any thread. */
 public interface Terminal {

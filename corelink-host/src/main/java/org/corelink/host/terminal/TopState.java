@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.Meaning.Amount;
-import org.corelink.feature.terminal.TableFormat;
-import org.corelink.search.Query;
-import org.corelink.search.Query.QueryResult;
-import org.corelink.search.RowSelection;
-import org.corelink.search.RowSelection.SortKey;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.Query.QueryResult;
+import org.corelink.cluster.search.RowSelection;
+import org.corelink.cluster.search.RowSelection.SortKey;
+import org.corelink.ui.table.TableFormat;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package org.corelink.feature.planted;
 
 import java.nio.file.Path;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.linux.ProcFiles;
 
 record KernelFileReader(Path file) {
     String read() {

@@ -12,8 +12,8 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.corelink.shared.tls.CaTrust;
 import org.corelink.testing.FreePorts;
-import org.corelink.tls.CaTrust;
 
 /**
  * Measures the start of the console from an application image, and its cost without viewers. The PAM process, which exists

@@ -3,7 +3,7 @@ package org.corelink.host.certificates;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HexFormat;
-import org.corelink.files.AddressRange;
+import org.corelink.shared.text.AddressRange;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -24,7 +24,7 @@ import org.bouncycastle.asn1.x509.KeyUsage;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.pkcs.jcajce.JcaPKCS10CertificationRequestBuilder;
 import org.corelink.host.certificates.RequestRules.RejectedException;
-import org.corelink.tls.PairedKeys;
+import org.corelink.shared.tls.PairedKeys;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

@@ -18,7 +18,7 @@ import org.corelink.host.machine.FixedFacts;
 import org.corelink.host.machine.HostFacts;
 import org.corelink.host.machine.RecordingRunner;
 import org.corelink.node.clock.ClockReading;
-import org.corelink.server.MinimumTls;
+import org.corelink.server.config.MinimumTls;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.Model.CommandSpec;

@@ -17,10 +17,10 @@ import org.corelink.host.certificates.HostNames.Attachment;
 import org.corelink.host.certificates.KeyedCertificate;
 import org.corelink.host.certificates.NameConstraints;
 import org.corelink.host.certificates.NodeCertificate;
-import org.corelink.server.BrowserAccess;
-import org.corelink.server.ConsoleSettings;
-import org.corelink.server.Variables;
-import org.corelink.tls.SiteCertificate;
+import org.corelink.server.config.BrowserAccess;
+import org.corelink.server.config.ConsoleSettings;
+import org.corelink.server.config.Variables;
+import org.corelink.shared.tls.SiteCertificate;
 import org.junit.jupiter.api.Test;
 
 class ConsoleAddressesTest {

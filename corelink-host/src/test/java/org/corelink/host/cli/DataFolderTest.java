@@ -9,7 +9,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.corelink.gossip.Mode;
 import org.corelink.host.machine.RecordingRunner;
-import org.corelink.server.ServerConfig;
+import org.corelink.server.config.ServerConfig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

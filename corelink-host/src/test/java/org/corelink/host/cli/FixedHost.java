@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.exec.ProgramRunner;
 import org.corelink.gossip.Format;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.MulticastCheck;
@@ -25,6 +24,7 @@ import org.corelink.host.machine.HostFacts.InvokingUser;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.host.terminal.ConsoleClient;
+import org.corelink.node.exec.ProgramRunner;
 
 /** A node called alpha with one address; its user's home is a folder of the test, its console always answers. */
 record FixedHost(Path home, boolean root, Optional<Path> application, HostFacts facts, ConsoleClient client)

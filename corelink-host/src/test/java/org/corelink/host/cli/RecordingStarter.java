@@ -2,9 +2,9 @@ package org.corelink.host.cli;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.corelink.feature.manager.Eviction;
-import org.corelink.feature.nodes.ClusterCa;
-import org.corelink.server.ServerConfig;
+import org.corelink.feature.admin.Eviction;
+import org.corelink.feature.admin.nodes.ClusterCa;
+import org.corelink.server.config.ServerConfig;
 
 /** Starts consoles that end at once, and keeps their configurations. */
 final class RecordingStarter implements ConsoleServer.Starter {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.corelink.history.SeenNodes.SeenNode;
+import org.corelink.cluster.history.SeenNodes.SeenNode;
 import org.junit.jupiter.api.Test;
 
 /** The addresses at which a joined node looks for its CA; {@code ReenrolmentIT} has the connections. */

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.corelink.host.machine.ContainerSpec.GpuAccess;
-import org.corelink.server.ConsoleSettings;
-import org.corelink.server.Variables;
+import org.corelink.server.config.ConsoleSettings;
+import org.corelink.server.config.Variables;
 import org.junit.jupiter.api.Test;
 
 class ContainerSpecTest {

@@ -4,15 +4,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramResult;
-import org.corelink.files.AddressRange;
 import org.corelink.host.machine.HostFacts.DockerFacts;
 import org.corelink.host.machine.HostFacts.GpuFacts;
 import org.corelink.host.machine.HostFacts.InvokingUser;
 import org.corelink.host.machine.HostFacts.NetworkFacts;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
 import org.corelink.node.clock.ClockReading;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.shared.text.AddressRange;
 
 /** Nodes for tests. */
 public final class FixedFacts {

@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import org.corelink.exec.PasswdFile;
 import org.corelink.host.machine.HostFacts.InvokingUser;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
+import org.corelink.node.owner.PasswdFile;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.Test;
 

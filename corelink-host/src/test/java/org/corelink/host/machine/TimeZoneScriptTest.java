@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.corelink.exec.ChildProcess;
-import org.corelink.exec.Command;
+import org.corelink.node.exec.ChildProcess;
+import org.corelink.node.exec.Command;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -16,9 +16,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
+import org.corelink.cluster.fit.KvCache;
+import org.corelink.cluster.fit.ModelSize;
 import org.corelink.host.cli.fit.ModelFiles;
-import org.corelink.search.fit.KvCache;
-import org.corelink.search.fit.ModelSize;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.corelink.shared.tls.CaTrust;
 import org.corelink.testing.FreePorts;
-import org.corelink.tls.CaTrust;
 
 /** A {@code --serve} of some installation, on a port of this node. */
 public final class ServedConsole implements AutoCloseable {

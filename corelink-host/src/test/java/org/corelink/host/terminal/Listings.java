@@ -2,10 +2,10 @@ package org.corelink.host.terminal;
 
 import java.util.Map;
 import java.util.Optional;
-import org.corelink.feature.terminal.Listing;
-import org.corelink.feature.terminal.TableColumns;
-import org.corelink.search.RowSelection;
+import org.corelink.cluster.search.RowSelection;
 import org.corelink.shared.JsonObject;
+import org.corelink.ui.table.Listing;
+import org.corelink.ui.table.TableColumns;
 
 /** A view of three nodes: ws1 has a busy, a free and a reserved GPU, ws2 is offline, and ws3 has no GPU. */
 final class Listings {

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.corelink.cluster.Column;
-import org.corelink.feature.terminal.TableFormat;
 import org.corelink.host.terminal.TopState.KeyStroke;
 import org.corelink.host.terminal.TopState.Viewport;
+import org.corelink.ui.table.TableFormat;
 import org.junit.jupiter.api.Test;
 
 class TopStateTest {

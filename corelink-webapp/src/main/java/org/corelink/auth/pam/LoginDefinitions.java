@@ -3,8 +3,8 @@ package org.corelink.auth.pam;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.files.ForeignFile;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ForeignFile;
 
 /** Reads {@code /etc/login.defs} (login.defs(5)). */
 @Impure

@@ -19,7 +19,7 @@ import org.corelink.auth.pam.PamFrame.EndRequest;
 import org.corelink.auth.pam.PamPrompt.Prompter;
 import org.corelink.auth.pam.PamSupervisor.PamProcess;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
 /**

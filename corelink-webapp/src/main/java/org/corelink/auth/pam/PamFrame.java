@@ -17,7 +17,7 @@ import org.corelink.auth.pam.AccountCheck.PamQuestion;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
 import org.corelink.auth.pam.PamPrompt.Prompter;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 
 /**
  * The binary protocol between console and PAM process: a request and a response per connection.

@@ -23,8 +23,8 @@ import org.corelink.auth.pam.AccountCheck.PamQuestion;
 import org.corelink.auth.pam.PamFrame.EndRequest;
 import org.corelink.auth.pam.PamSocket.PamPeers;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
-import org.corelink.files.BlockingThreads;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.BlockingThreads;
 
 /**
  * The PAM process: answers {@link PamQuestion}s on a Unix socket until its standard input ends, which it does with the

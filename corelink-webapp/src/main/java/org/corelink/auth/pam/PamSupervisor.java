@@ -10,8 +10,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.PamQuestion;
-import org.corelink.files.ErrorText;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ErrorText;
 import org.jspecify.annotations.Nullable;
 
 /**

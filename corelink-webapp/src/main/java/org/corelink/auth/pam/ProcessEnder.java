@@ -1,7 +1,7 @@
 package org.corelink.auth.pam;
 
 import java.io.IOException;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 
 /** Ends processes of the users of this node. */
 @FunctionalInterface

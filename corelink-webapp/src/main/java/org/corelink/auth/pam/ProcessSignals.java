@@ -3,9 +3,9 @@ package org.corelink.auth.pam;
 import com.sun.jna.LastErrorException;
 import com.sun.jna.NativeLong;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.exec.ProcessContainer;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.owner.ProcessContainer;
 import org.corelink.shared.Impure;
 
 /**

@@ -4,9 +4,9 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
-import org.corelink.admin.CommandForm;
-import org.corelink.admin.CommandRunner;
 import org.corelink.shared.Impure;
+import org.corelink.ui.manager.CommandForm;
+import org.corelink.ui.manager.CommandRunner;
 
 /** Sends the forms of alerts to their command. Also checks the file while it is edited, which needs neither password nor audit log. */
 @Impure

@@ -3,7 +3,7 @@ package org.corelink.feature.alert;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.corelink.web.ProblemGroup;
+import org.corelink.ui.page.dashboard.ProblemGroup;
 
 /** One row, or the rows of many nodes with the same alert, which the page folds into one. */
 public record AlertGroup(List<AlertRow> rows) {

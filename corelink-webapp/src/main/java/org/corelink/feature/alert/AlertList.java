@@ -10,9 +10,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.health.Level;
+import org.corelink.cluster.health.Problem;
+import org.corelink.feature.alert.notify.AlertStatus;
+import org.corelink.feature.alert.rule.Alert;
+import org.corelink.feature.alert.rule.AlertSubject;
+import org.corelink.feature.alert.rule.BuiltInRules;
+import org.corelink.feature.alert.rule.Outages;
 import org.corelink.gossip.NodeId;
-import org.corelink.problem.Level;
-import org.corelink.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -127,7 +132,7 @@ public record AlertList(List<Item> items) {
             return new Item(node, problem, own, subjects, section, inMaintenance);
         }
 
-        /** A problem of the whole node also continues the alerts of its GPUs: see {@link WatchedNode}. */
+        /** A problem of the whole node also continues the alerts of its GPUs: see {@code WatchedNode}. */
         private List<Alert> alertsOf(Problem problem) {
             List<Alert> own = alerts.stream()
                     .filter(alert -> BuiltInRules.has(problem.key())

@@ -11,13 +11,18 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Quantity;
+import org.corelink.cluster.health.Level;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemKind;
+import org.corelink.cluster.health.ProblemText;
 import org.corelink.feature.alert.AlertList.Item;
-import org.corelink.problem.Level;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemKind;
-import org.corelink.problem.ProblemText;
-import org.corelink.web.NodePage;
-import org.corelink.web.ReaderZone;
+import org.corelink.feature.alert.notify.AlertSettings;
+import org.corelink.feature.alert.notify.AlertText;
+import org.corelink.feature.alert.rule.Alert;
+import org.corelink.feature.alert.rule.AlertRule;
+import org.corelink.feature.alert.rule.AlertSubject;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.node.NodePage;
 import org.jspecify.annotations.Nullable;
 
 /**

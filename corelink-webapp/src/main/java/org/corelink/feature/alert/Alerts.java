@@ -4,13 +4,13 @@ import jakarta.servlet.http.HttpServlet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.corelink.admin.AdminCommand;
-import org.corelink.admin.AdminCommand.CommandResult;
-import org.corelink.admin.CommandRunner;
-import org.corelink.console.Console;
-import org.corelink.feature.Feature;
 import org.corelink.node.HostReading;
 import org.corelink.shared.Impure;
+import org.corelink.ui.Feature;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.manager.AdminCommand;
+import org.corelink.ui.manager.AdminCommand.CommandResult;
+import org.corelink.ui.manager.CommandRunner;
 
 /** Alerts, and the messages that channels and users get. */
 @Impure

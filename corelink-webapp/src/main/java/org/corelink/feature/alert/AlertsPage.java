@@ -14,15 +14,16 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.corelink.console.Console;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemWords;
 import org.corelink.feature.alert.AlertList.Item;
 import org.corelink.feature.alert.AlertList.Section;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemWords;
+import org.corelink.feature.alert.notify.AlertStatus;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.PrintableText;
-import org.corelink.web.ReaderZone;
-import org.corelink.web.TableAddress;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.TableAddress;
 import org.jspecify.annotations.Nullable;
 
 /** The Alerts page: its tabs, and the Active view. */

@@ -14,13 +14,19 @@ import java.util.Optional;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.Row;
-import org.corelink.console.Console;
-import org.corelink.feature.alert.AlertStatus.LastResponse;
-import org.corelink.feature.alert.AlertStatus.Refusal;
-import org.corelink.search.Query;
-import org.corelink.search.Query.QueryResult;
-import org.corelink.search.QueryWords;
-import org.corelink.web.ReaderZone;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.Query.QueryResult;
+import org.corelink.cluster.search.QueryWords;
+import org.corelink.feature.alert.notify.AlertStatus;
+import org.corelink.feature.alert.notify.AlertStatus.LastResponse;
+import org.corelink.feature.alert.notify.AlertStatus.Refusal;
+import org.corelink.feature.alert.notify.Channel;
+import org.corelink.feature.alert.notify.QuietHours;
+import org.corelink.feature.alert.rule.Alert;
+import org.corelink.feature.alert.rule.AlertRule;
+import org.corelink.feature.alert.rule.BuiltInRules;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.ReaderZone;
 
 /** Admin › Notifications: channels and alert rules. Viewers can read it too. */
 @Named

@@ -14,12 +14,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.stream.Stream;
-import org.corelink.problem.NodeConditions;
+import org.corelink.cluster.health.NodeConditions;
 import org.corelink.shared.Impure;
 import org.corelink.shared.StartException;
-import org.corelink.tls.CaTrust.PemCertificate;
-import org.corelink.tls.SiteCertificate;
-import org.corelink.tls.SiteCertificate.PemFiles;
+import org.corelink.shared.tls.CaTrust.PemCertificate;
+import org.corelink.shared.tls.SiteCertificate;
+import org.corelink.shared.tls.SiteCertificate.PemFiles;
 import org.jspecify.annotations.Nullable;
 
 /**

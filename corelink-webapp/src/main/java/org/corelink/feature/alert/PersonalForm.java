@@ -8,7 +8,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import org.corelink.console.Console;
+import org.corelink.ui.context.Console;
 
 /** The messages that the reader gets: about the own programs, and about the first result of a search. */
 @Named

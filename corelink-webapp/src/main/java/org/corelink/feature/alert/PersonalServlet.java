@@ -8,9 +8,9 @@ import java.util.Objects;
 import org.corelink.auth.FormServlet;
 import org.corelink.auth.Permission;
 import org.corelink.auth.Permission.Verdict;
-import org.corelink.auth.Role;
-import org.corelink.console.Console;
+import org.corelink.auth.access.Role;
 import org.corelink.shared.Impure;
+import org.corelink.ui.context.Console;
 
 /** Turns messages to a user off or on: about the own programs, or about the first result of a search. */
 @Impure

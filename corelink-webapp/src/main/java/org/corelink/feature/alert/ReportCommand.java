@@ -2,15 +2,17 @@ package org.corelink.feature.alert;
 
 import java.util.List;
 import java.util.Optional;
-import org.corelink.admin.AdminCommand;
-import org.corelink.admin.AdminCommand.Arguments;
-import org.corelink.admin.AdminCommand.Arguments.InvalidArgumentException;
-import org.corelink.admin.AdminCommand.CommandResult;
-import org.corelink.admin.AdminCommand.Effect;
-import org.corelink.admin.AdminCommand.Parameter;
-import org.corelink.feature.alert.AlertStatus.LastResponse;
-import org.corelink.files.TypedText;
+import org.corelink.feature.alert.notify.AlertStatus.LastResponse;
+import org.corelink.feature.alert.notify.Report;
+import org.corelink.feature.alert.notify.ReportLine;
 import org.corelink.node.label.Label;
+import org.corelink.shared.text.TypedText;
+import org.corelink.ui.manager.AdminCommand;
+import org.corelink.ui.manager.AdminCommand.Arguments;
+import org.corelink.ui.manager.AdminCommand.Arguments.InvalidArgumentException;
+import org.corelink.ui.manager.AdminCommand.CommandResult;
+import org.corelink.ui.manager.AdminCommand.Effect;
+import org.corelink.ui.manager.AdminCommand.Parameter;
 
 /** The command that adds, sends and removes monthly reports. */
 record ReportCommand(AlertService alerts) {

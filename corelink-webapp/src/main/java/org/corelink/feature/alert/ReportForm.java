@@ -10,11 +10,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
-import org.corelink.console.Console;
-import org.corelink.feature.alert.AlertStatus.LastResponse;
 import org.corelink.feature.alert.NotificationsPage.ChannelRow;
+import org.corelink.feature.alert.notify.AlertSettings;
+import org.corelink.feature.alert.notify.AlertStatus.LastResponse;
+import org.corelink.feature.alert.notify.Report;
+import org.corelink.feature.alert.report.ReportLabels;
 import org.corelink.node.label.Label;
-import org.corelink.web.ReaderZone;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.ReaderZone;
 
 /** The monthly reports under Admin › Notifications. */
 @Named

@@ -8,13 +8,13 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.corelink.admin.AdminCommand;
-import org.corelink.admin.AdminCommand.Arguments;
-import org.corelink.admin.AdminCommand.Arguments.InvalidArgumentException;
-import org.corelink.admin.AdminCommand.CommandResult;
-import org.corelink.admin.AdminCommand.Effect;
-import org.corelink.admin.AdminCommand.Parameter;
 import org.corelink.feature.display.DisplayLinks.RefusedDisplayException;
+import org.corelink.ui.manager.AdminCommand;
+import org.corelink.ui.manager.AdminCommand.Arguments;
+import org.corelink.ui.manager.AdminCommand.Arguments.InvalidArgumentException;
+import org.corelink.ui.manager.AdminCommand.CommandResult;
+import org.corelink.ui.manager.AdminCommand.Effect;
+import org.corelink.ui.manager.AdminCommand.Parameter;
 
 /** The commands for links of wall displays. */
 final class DisplayCommands {

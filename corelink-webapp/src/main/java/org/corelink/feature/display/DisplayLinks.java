@@ -11,12 +11,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.corelink.auth.AuditLog;
-import org.corelink.auth.AuditLog.AuditEvent;
 import org.corelink.auth.SignInThrottle;
 import org.corelink.auth.SignedInSession;
-import org.corelink.files.FileErrors;
-import org.corelink.files.StateFile;
+import org.corelink.auth.access.AuditLog;
+import org.corelink.auth.access.AuditLog.AuditEvent;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.StateFile;
 
 /** The links of wall displays, kept in a private file that contains only hashes of their keys. Any thread. */
 public final class DisplayLinks {

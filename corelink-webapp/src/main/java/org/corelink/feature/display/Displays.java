@@ -3,10 +3,10 @@ package org.corelink.feature.display;
 import jakarta.servlet.http.HttpServlet;
 import java.util.List;
 import java.util.Map;
-import org.corelink.admin.AdminCommand;
-import org.corelink.console.Console;
-import org.corelink.console.ConsoleFacts;
-import org.corelink.feature.Feature;
+import org.corelink.ui.Feature;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.ConsoleFacts;
+import org.corelink.ui.manager.AdminCommand;
 
 /** Wall displays, which show the start page without a sign-in. */
 public final class Displays implements Feature {

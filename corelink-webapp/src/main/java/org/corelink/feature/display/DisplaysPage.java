@@ -7,7 +7,7 @@ import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.List;
 import org.corelink.cluster.Quantity;
-import org.corelink.console.Console;
+import org.corelink.ui.context.Console;
 
 /** The links of wall displays under Admin › Displays. */
 @Named

@@ -2,11 +2,11 @@ package org.corelink.feature.event;
 
 import java.time.Instant;
 import java.util.List;
+import org.corelink.cluster.history.EventJson;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog.EventDetails;
+import org.corelink.cluster.history.JsonLines;
 import org.corelink.gossip.NodeId;
-import org.corelink.history.EventJson;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog.EventDetails;
-import org.corelink.history.JsonLines;
 import org.corelink.shared.JsonObject;
 
 /**

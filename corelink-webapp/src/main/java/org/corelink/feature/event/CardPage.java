@@ -5,9 +5,9 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import org.corelink.cluster.Quantity;
-import org.corelink.console.Console;
 import org.corelink.shared.EnumWords;
-import org.corelink.web.GpuSheet;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.node.GpuSheet;
 
 /** Where the card of a GPU was, and what failed there. */
 @Named

@@ -13,14 +13,14 @@ import java.util.function.BinaryOperator;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterState.FoundProblem;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.health.NextStep;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemKind;
+import org.corelink.cluster.history.EventLog;
+import org.corelink.cluster.history.EventLog.ClusterEvent;
+import org.corelink.cluster.history.EventLog.EventDetails;
 import org.corelink.gossip.MemberState;
-import org.corelink.gpu.Gpu;
-import org.corelink.history.EventLog;
-import org.corelink.history.EventLog.ClusterEvent;
-import org.corelink.history.EventLog.EventDetails;
-import org.corelink.problem.NextStep;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemKind;
+import org.corelink.node.gpu.Gpu;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,15 +18,15 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.ViewChange;
 import org.corelink.cluster.ViewChange.NodeChange;
+import org.corelink.cluster.history.EventLog;
+import org.corelink.cluster.history.EventLog.ClusterEvent;
+import org.corelink.cluster.history.JsonLines;
 import org.corelink.feature.event.CardRecords.Slot;
-import org.corelink.files.WriteLog;
 import org.corelink.gossip.NodeId;
-import org.corelink.history.EventLog;
-import org.corelink.history.EventLog.ClusterEvent;
-import org.corelink.history.JsonLines;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.TaskThread;
+import org.corelink.shared.files.WriteLog;
 
 /** Keeps the {@link CardRecords} in a file of the data folder. A thread of its own writes. */
 @Impure

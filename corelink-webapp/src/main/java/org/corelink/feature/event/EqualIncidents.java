@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.corelink.history.EventLog.ClusterEvent;
-import org.corelink.problem.ProblemText;
-import org.corelink.web.ProblemGroup;
+import org.corelink.cluster.health.ProblemText;
+import org.corelink.cluster.history.EventLog.ClusterEvent;
+import org.corelink.ui.page.dashboard.ProblemGroup;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog.ClusterEvent;
-import org.corelink.history.EventLog.EventDetails;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog.ClusterEvent;
+import org.corelink.cluster.history.EventLog.EventDetails;
 import org.corelink.node.Detail;
 import org.corelink.shared.EnumWords;
-import org.corelink.web.NodePage;
-import org.corelink.web.ReaderZone;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.node.NodePage;
 
 /**
  * A line of the events page as the page reads it.

@@ -21,12 +21,12 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Function;
+import org.corelink.cluster.history.EventFilter;
+import org.corelink.cluster.history.EventKind;
 import org.corelink.feature.event.EventLine.EventTone;
-import org.corelink.files.TypedTime;
-import org.corelink.history.EventFilter;
-import org.corelink.history.EventKind;
-import org.corelink.web.ReaderZone;
-import org.corelink.web.TableAddress;
+import org.corelink.shared.text.TypedTime;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.TableAddress;
 
 /**
  * Filters from the address of the events page, and errors in them. An invalid filter is ignored.

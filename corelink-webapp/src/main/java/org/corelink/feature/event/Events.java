@@ -5,9 +5,9 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterState.FoundProblem;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
-import org.corelink.console.Console;
-import org.corelink.feature.Feature;
-import org.corelink.history.EventRecorder;
+import org.corelink.cluster.history.EventRecorder;
+import org.corelink.ui.Feature;
+import org.corelink.ui.context.Console;
 
 /** Shows incidents and events, and records the faults of each card. */
 public final class Events implements Feature {

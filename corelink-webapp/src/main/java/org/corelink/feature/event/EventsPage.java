@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.console.Console;
+import org.corelink.cluster.history.EventFilter.EventSlice;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog;
+import org.corelink.cluster.history.EventLog.ClusterEvent;
+import org.corelink.cluster.history.EventLog.EventDetails;
+import org.corelink.cluster.history.EventRecorder;
 import org.corelink.gossip.NodeId;
-import org.corelink.history.EventFilter.EventSlice;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog;
-import org.corelink.history.EventLog.ClusterEvent;
-import org.corelink.history.EventLog.EventDetails;
-import org.corelink.history.EventRecorder;
-import org.corelink.web.ReaderZone;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.ReaderZone;
 
 /**
  * What has happened. The address carries everything that is asked for, so that it can be shared, and so that events.js

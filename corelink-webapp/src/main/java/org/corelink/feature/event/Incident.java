@@ -1,7 +1,7 @@
 package org.corelink.feature.event;
 
 import java.time.Instant;
-import org.corelink.history.EventLog.ClusterEvent;
+import org.corelink.cluster.history.EventLog.ClusterEvent;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Quantity;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemText;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog.EventDetails;
 import org.corelink.feature.event.EventLine.EventTone;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog.EventDetails;
 import org.corelink.node.Detail;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemText;
-import org.corelink.web.NodePage;
-import org.corelink.web.TableAddress;
+import org.corelink.ui.page.TableAddress;
+import org.corelink.ui.page.node.NodePage;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import org.corelink.cluster.health.ProblemKind;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog.ClusterEvent;
+import org.corelink.cluster.history.EventLog.EventDetails;
+import org.corelink.cluster.history.ProblemEvents;
 import org.corelink.gossip.NodeId;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog.ClusterEvent;
-import org.corelink.history.EventLog.EventDetails;
-import org.corelink.history.ProblemEvents;
 import org.corelink.node.Detail;
-import org.corelink.problem.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 /** Joins the events of a problem from its start to its end, and changes of many nodes at the same time. */

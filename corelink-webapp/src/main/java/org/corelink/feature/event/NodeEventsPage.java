@@ -6,11 +6,11 @@ import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 import java.time.ZoneId;
 import java.util.List;
-import org.corelink.console.Console;
-import org.corelink.history.EventLog;
-import org.corelink.history.EventRecorder;
-import org.corelink.web.NodeAddress;
-import org.corelink.web.ReaderZone;
+import org.corelink.cluster.history.EventLog;
+import org.corelink.cluster.history.EventRecorder;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.node.NodeAddress;
 import org.jspecify.annotations.Nullable;
 
 /** The events on the page of a node. */

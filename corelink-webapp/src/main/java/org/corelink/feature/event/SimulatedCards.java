@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.corelink.cluster.simulation.SimulatedNight;
+import org.corelink.cluster.simulation.SimulatedNight.Fault;
+import org.corelink.cluster.simulation.SimulatedNight.FaultKind;
+import org.corelink.cluster.simulation.SimulatedPast;
 import org.corelink.gossip.NodeId;
-import org.corelink.simulation.SimulatedNight;
-import org.corelink.simulation.SimulatedNight.Fault;
-import org.corelink.simulation.SimulatedNight.FaultKind;
-import org.corelink.simulation.SimulatedPast;
 
 /** The records of simulated cards that were lost. One of them had failed in another node before. */
 public final class SimulatedCards {

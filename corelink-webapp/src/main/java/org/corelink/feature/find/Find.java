@@ -2,8 +2,8 @@ package org.corelink.feature.find;
 
 import jakarta.servlet.http.HttpServlet;
 import java.util.Map;
-import org.corelink.console.Console;
-import org.corelink.feature.Feature;
+import org.corelink.ui.Feature;
+import org.corelink.ui.context.Console;
 
 /** Finds nodes, people, runs, pages and sections of the manual, on every page. */
 public final class Find implements Feature {

@@ -9,16 +9,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.People;
-import org.corelink.console.Console;
-import org.corelink.console.Menu;
 import org.corelink.feature.manual.ManualPages;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.Menu;
 
 /** Answers the search of find.js with tasks, nodes, users, jobs, pages and sections of the manual. */
 @Impure

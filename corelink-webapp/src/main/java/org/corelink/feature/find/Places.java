@@ -12,11 +12,11 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.People.Person;
-import org.corelink.console.Menu;
-import org.corelink.gpu.Gpu;
 import org.corelink.job.cluster.Job;
-import org.corelink.web.Labels;
-import org.corelink.web.NodeAddress;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.ui.context.Menu;
+import org.corelink.ui.page.Labels;
+import org.corelink.ui.page.node.NodeAddress;
 
 /** All places that the search can find, by their groups. */
 final class Places {

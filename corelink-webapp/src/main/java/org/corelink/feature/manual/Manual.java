@@ -2,7 +2,7 @@ package org.corelink.feature.manual;
 
 import jakarta.servlet.http.HttpServlet;
 import java.util.Map;
-import org.corelink.feature.Feature;
+import org.corelink.ui.Feature;
 
 /** The manual within the console. */
 public final class Manual implements Feature {

@@ -5,10 +5,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.corelink.files.ForeignFile;
-import org.corelink.linux.LinuxProcess;
+import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ForeignFile;
 
 /** Reads the settings that a model server has from its environment or its configuration file. API keys are not kept. */
 @Impure

@@ -10,13 +10,13 @@ import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
-import org.corelink.history.readings.EnergyPrice;
+import org.corelink.cluster.fit.RoomSearch;
+import org.corelink.cluster.history.metric.EnergyPrice;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.usage.ServedModel;
 import org.corelink.node.usage.ServedModel.Access;
 import org.corelink.node.usage.ServedModel.Reach;
 import org.corelink.node.usage.ServedModel.Use;
-import org.corelink.search.fit.RoomSearch;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.history.readings.EnergyPrice;
+import org.corelink.cluster.history.metric.EnergyPrice;
 import org.corelink.node.usage.ServedModelSummary;
 
 /**

@@ -2,7 +2,7 @@ package org.corelink.feature.model;
 
 import java.net.InetSocketAddress;
 import java.util.Optional;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.usage.ServedModel.Engine;
 
 /**

@@ -9,25 +9,25 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.corelink.api.ApiResponse;
-import org.corelink.api.MetricsText;
-import org.corelink.api.Route;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
-import org.corelink.console.Console;
-import org.corelink.console.Menu;
-import org.corelink.feature.Feature;
-import org.corelink.gpu.FreeGpu;
-import org.corelink.gpu.Gpu;
-import org.corelink.history.readings.EnergyPrice;
+import org.corelink.cluster.fit.RoomReport;
+import org.corelink.cluster.history.metric.EnergyPrice;
 import org.corelink.node.HostReading;
+import org.corelink.node.gpu.FreeGpu;
+import org.corelink.node.gpu.Gpu;
 import org.corelink.node.link.NetworkLink;
 import org.corelink.node.usage.ServedModel;
 import org.corelink.node.usage.ServedModelSummary;
-import org.corelink.search.fit.RoomReport;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.ui.Feature;
+import org.corelink.ui.api.ApiResponse;
+import org.corelink.ui.api.MetricsText;
+import org.corelink.ui.api.Route;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.Menu;
 
 /** Finds the model servers on the GPUs of this node, and shows those of all nodes. */
 @Impure

@@ -6,11 +6,11 @@ import jakarta.inject.Named;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.console.Console;
-import org.corelink.console.ConsoleFacts;
-import org.corelink.exec.Pods;
 import org.corelink.gossip.Mode;
-import org.corelink.web.NodePage;
+import org.corelink.node.owner.Pods;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.ConsoleFacts;
+import org.corelink.ui.page.node.NodePage;
 
 /** The served models of all nodes, a line for each. */
 @Named

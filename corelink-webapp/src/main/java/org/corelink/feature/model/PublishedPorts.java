@@ -4,11 +4,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.exec.ProcessContainer;
-import org.corelink.exec.ProgramResult;
-import org.corelink.exec.ProgramRunner;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcessTable;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.exec.ProgramRunner;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcessTable;
+import org.corelink.node.owner.ProcessContainer;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonObject;
 

@@ -3,10 +3,10 @@ package org.corelink.feature.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.corelink.exec.ProcessContainer;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcessTable;
-import org.corelink.linux.SocketTable;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcessTable;
+import org.corelink.node.linux.SocketTable;
+import org.corelink.node.owner.ProcessContainer;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.shared.Impure;
 

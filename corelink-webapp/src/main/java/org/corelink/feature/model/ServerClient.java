@@ -28,7 +28,7 @@ import javax.net.ssl.SSLSession;
 import org.corelink.feature.model.EngineApi.Answer;
 import org.corelink.feature.model.ModelHost.Request;
 import org.corelink.shared.Impure;
-import org.corelink.tls.CaTrust;
+import org.corelink.shared.tls.CaTrust;
 
 /** Sends requests to model servers on this node, without a proxy, redirections or keys. */
 @Impure

@@ -8,11 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.corelink.exec.ProgramRunner;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcessTable;
-import org.corelink.linux.RunningProcess;
-import org.corelink.linux.SocketTable;
+import org.corelink.node.exec.ProgramRunner;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcessTable;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.linux.SocketTable;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.shared.Impure;
 

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuProcess;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuProcess;
 import org.jspecify.annotations.Nullable;
 
 /** The GPU processes of a server, or of one of its models. */

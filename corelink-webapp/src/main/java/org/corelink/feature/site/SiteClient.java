@@ -22,15 +22,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.corelink.feature.site.SiteStatus.Failure;
-import org.corelink.files.ErrorText;
-import org.corelink.files.FileErrors;
-import org.corelink.files.SecretFile;
-import org.corelink.files.SettingsFile;
-import org.corelink.files.SettingsFile.SettingsEntry;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
-import org.corelink.tls.CaTrust;
-import org.corelink.tls.TrustedServers;
+import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.SecretFile;
+import org.corelink.shared.files.SettingsFile;
+import org.corelink.shared.files.SettingsFile.SettingsEntry;
+import org.corelink.shared.tls.CaTrust;
+import org.corelink.shared.tls.TrustedServers;
 
 /**
  * Requests the summary of a console. It follows no redirects, so that the token only reaches the consoles in the file. CA and token

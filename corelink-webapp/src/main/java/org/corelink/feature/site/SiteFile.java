@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.corelink.files.SettingsFile.SettingsEntry;
-import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.shared.PrintableText;
+import org.corelink.shared.files.SettingsFile.SettingsEntry;
+import org.corelink.shared.files.SettingsFile.SettingsException;
 
 /**
  * The content of the file of sites. Each line has a name, the addresses of one or two consoles, a CA and a token:

@@ -1,7 +1,7 @@
 package org.corelink.feature.site;
 
-import org.corelink.api.SummaryJson;
 import org.corelink.shared.JsonFields;
+import org.corelink.ui.api.SummaryJson;
 
 /** The list of sites for programs. */
 final class SiteJson {

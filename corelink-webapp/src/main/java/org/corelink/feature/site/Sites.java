@@ -15,21 +15,21 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.corelink.api.Route;
 import org.corelink.cluster.ClusterView;
-import org.corelink.console.Menu;
-import org.corelink.feature.Feature;
 import org.corelink.feature.site.SiteClient.SiteException;
 import org.corelink.feature.site.SiteStatus.Answers;
 import org.corelink.feature.site.SiteStatus.Failure;
-import org.corelink.files.BlockingThreads;
-import org.corelink.files.FolderWatch;
-import org.corelink.files.SettingsFile;
-import org.corelink.files.WatchedFile;
-import org.corelink.files.WatchedFile.Content;
-import org.corelink.files.WatchedFile.WhileInvalid;
 import org.corelink.shared.Impure;
 import org.corelink.shared.LoggedTask;
+import org.corelink.shared.files.BlockingThreads;
+import org.corelink.shared.files.FolderWatch;
+import org.corelink.shared.files.SettingsFile;
+import org.corelink.shared.files.WatchedFile;
+import org.corelink.shared.files.WatchedFile.Content;
+import org.corelink.shared.files.WatchedFile.WhileInvalid;
+import org.corelink.ui.Feature;
+import org.corelink.ui.api.Route;
+import org.corelink.ui.context.Menu;
 
 /**
  * Requests the summary of each site every 30 s, as long as there is a file of sites: so the API answers at once, and the duration of

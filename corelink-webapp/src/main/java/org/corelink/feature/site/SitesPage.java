@@ -7,9 +7,9 @@ import java.util.List;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterTotals;
 import org.corelink.cluster.Quantity;
-import org.corelink.console.Console;
 import org.corelink.feature.site.SiteStatus.Failure;
-import org.corelink.files.ShellWord;
+import org.corelink.shared.text.ShellWord;
+import org.corelink.ui.context.Console;
 
 /** This site and others, a line for each. */
 @Named

@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.corelink.feature.event.CardEvent;
 import org.corelink.feature.event.CardRecords;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.local.LocalReply;
+import org.corelink.node.gpu.GpuMetric;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.terminal.LocalReply;
 
 /** What a vendor asks about the GPUs of this node: identity, errors, and where each card has failed. */
 public final class GpuReport {

@@ -18,19 +18,22 @@ import org.corelink.cluster.Meaning.Amount;
 import org.corelink.cluster.Meaning.Words;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
-import org.corelink.feature.terminal.Listing.ListedRow;
-import org.corelink.feature.terminal.Listing.RowAlert;
-import org.corelink.feature.terminal.Listing.Totals;
+import org.corelink.cluster.search.RowSelection;
+import org.corelink.cluster.search.SearchContext;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.Availability.Reason;
-import org.corelink.gpu.Gpu;
-import org.corelink.local.TerminalTime;
+import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.Gpu;
 import org.corelink.node.reservation.Reservation;
-import org.corelink.search.RowSelection;
-import org.corelink.search.SearchContext;
 import org.corelink.shared.EnumWords;
-import org.corelink.web.ReaderZone;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.table.Listing;
+import org.corelink.ui.table.Listing.ListedRow;
+import org.corelink.ui.table.Listing.RowAlert;
+import org.corelink.ui.table.Listing.Totals;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.table.TableColumns;
+import org.corelink.ui.terminal.TerminalTime;
 
 /**
  * Builds listings from one view of the cluster.

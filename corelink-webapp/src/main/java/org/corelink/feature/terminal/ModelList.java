@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.feature.terminal.TextTable.Entry;
-import org.corelink.feature.terminal.TextTable.Field;
-import org.corelink.local.ClientTerminal;
 import org.corelink.shared.JsonObject;
+import org.corelink.ui.table.CellText;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.table.TextTable;
+import org.corelink.ui.table.TextTable.Entry;
+import org.corelink.ui.table.TextTable.Field;
+import org.corelink.ui.terminal.ClientTerminal;
 
 /** The output of {@code corelink models}: a line for each served model, with its problem, cost and remark below. */
 public final class ModelList {

@@ -1,10 +1,10 @@
 package org.corelink.feature.terminal;
 
 import java.util.List;
+import org.corelink.cluster.health.Level;
+import org.corelink.cluster.health.Problem;
 import org.corelink.feature.alert.AlertList;
 import org.corelink.gossip.NodeId;
-import org.corelink.problem.Level;
-import org.corelink.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,11 +9,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.GpuStatus;
-import org.corelink.feature.terminal.Listing.Totals;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.RowSelection;
 import org.corelink.gossip.Condition;
-import org.corelink.search.Query;
-import org.corelink.search.RowSelection;
 import org.corelink.shared.EnumWords;
+import org.corelink.ui.table.ClusterTable;
+import org.corelink.ui.table.Listing;
+import org.corelink.ui.table.Listing.Totals;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.table.TableFormat;
+import org.corelink.ui.table.TextTable;
 
 /** The output of {@code corelink nodes}: a table of the cluster, and a summary. */
 public final class NodeList {

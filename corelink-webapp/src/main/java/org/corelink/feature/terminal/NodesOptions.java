@@ -7,10 +7,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Column;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandException;
-import org.corelink.local.CommandSyntax;
-import org.corelink.search.RowSelection;
+import org.corelink.cluster.search.RowSelection;
+import org.corelink.ui.table.Listing;
+import org.corelink.ui.table.TableColumns;
+import org.corelink.ui.table.TableFormat;
+import org.corelink.ui.table.TerminalSyntax;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.CommandSyntax;
 
 /**
  * The options of {@code corelink nodes} and {@code corelink top}. Texts are empty if the option is missing.

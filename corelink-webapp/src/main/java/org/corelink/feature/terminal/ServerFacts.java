@@ -5,9 +5,9 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import org.corelink.console.EncryptionStatus;
-import org.corelink.linux.LinuxProcess;
+import org.corelink.node.linux.LinuxProcess;
 import org.corelink.shared.Impure;
+import org.corelink.ui.context.EncryptionStatus;
 
 /**
  * What {@code corelink status} says about the server itself.

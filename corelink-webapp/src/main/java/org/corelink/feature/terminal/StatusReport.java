@@ -7,13 +7,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
-import org.corelink.console.EncryptionStatus;
-import org.corelink.feature.terminal.Listing.Totals;
-import org.corelink.feature.terminal.StyledLine.Style;
 import org.corelink.gossip.Mode;
 import org.corelink.node.NodeStatus;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
+import org.corelink.ui.context.EncryptionStatus;
+import org.corelink.ui.table.CellText;
+import org.corelink.ui.table.Listing.Totals;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.table.StyledLine.Style;
 
 /** The output of {@code corelink status} for a running server. */
 record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster, long silencedAlerts) {

@@ -1,11 +1,11 @@
 package org.corelink.feature.usage;
 
-import org.corelink.api.Snapshot;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.People;
 import org.corelink.cluster.People.Person;
 import org.corelink.node.usage.UserUsage;
 import org.corelink.shared.JsonFields;
+import org.corelink.ui.api.Snapshot;
 
 /** The users of GPUs as JSON. */
 final class PeopleJson {

@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.corelink.api.ApiResponse;
-import org.corelink.api.ApiResponse.Problem;
-import org.corelink.api.Route;
-import org.corelink.api.Route.Call;
+import org.corelink.feature.usage.hours.GpuHours;
+import org.corelink.feature.usage.hours.HoursCsv;
+import org.corelink.feature.usage.hours.UsagePeriod;
+import org.corelink.feature.usage.report.UsageReports;
+import org.corelink.ui.api.ApiResponse;
+import org.corelink.ui.api.ApiResponse.Problem;
+import org.corelink.ui.api.Route;
+import org.corelink.ui.api.Route.Call;
 
 /** The resources about users: present GPUs and GPU-hours. */
 public record PeopleResources(UsageReports usage) {

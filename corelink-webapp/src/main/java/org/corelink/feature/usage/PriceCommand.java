@@ -5,15 +5,16 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
-import org.corelink.admin.AdminCommand;
-import org.corelink.admin.AdminCommand.Arguments;
-import org.corelink.admin.AdminCommand.Arguments.InvalidArgumentException;
-import org.corelink.admin.AdminCommand.CommandResult;
-import org.corelink.admin.AdminCommand.Effect;
-import org.corelink.admin.AdminCommand.Parameter;
-import org.corelink.files.TypedDay;
-import org.corelink.history.readings.EnergyPrice;
+import org.corelink.cluster.history.metric.EnergyPrice;
+import org.corelink.feature.usage.report.EnergyPrices;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.TypedDay;
+import org.corelink.ui.manager.AdminCommand;
+import org.corelink.ui.manager.AdminCommand.Arguments;
+import org.corelink.ui.manager.AdminCommand.Arguments.InvalidArgumentException;
+import org.corelink.ui.manager.AdminCommand.CommandResult;
+import org.corelink.ui.manager.AdminCommand.Effect;
+import org.corelink.ui.manager.AdminCommand.Parameter;
 
 /** The command that sets the price of energy. */
 @Impure

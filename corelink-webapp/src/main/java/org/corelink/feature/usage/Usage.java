@@ -4,13 +4,15 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.admin.AdminCommand;
-import org.corelink.api.Route;
 import org.corelink.cluster.NodeView;
-import org.corelink.console.Console;
-import org.corelink.feature.Feature;
-import org.corelink.history.readings.EnergyPrice;
-import org.corelink.history.readings.ReadingStore;
+import org.corelink.cluster.history.metric.EnergyPrice;
+import org.corelink.cluster.history.metric.ReadingStore;
+import org.corelink.feature.usage.hours.GpuHours;
+import org.corelink.feature.usage.hours.PublishedDays;
+import org.corelink.feature.usage.hours.PublishedHours;
+import org.corelink.feature.usage.hours.UsageWatch;
+import org.corelink.feature.usage.report.EnergyPrices;
+import org.corelink.feature.usage.report.UsageReports;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.page.EnergySource;
 import org.corelink.node.HostReading;
@@ -18,6 +20,10 @@ import org.corelink.node.label.LabelWatch;
 import org.corelink.node.usage.HoursReading;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.ui.Feature;
+import org.corelink.ui.api.Route;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.manager.AdminCommand;
 
 /** GPU-hours, energy and cost of users. */
 @Impure

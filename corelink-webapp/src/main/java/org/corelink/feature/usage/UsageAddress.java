@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Function;
-import org.corelink.web.TableAddress;
+import org.corelink.feature.usage.hours.UsagePeriod;
+import org.corelink.feature.usage.report.UsageLines;
+import org.corelink.ui.page.TableAddress;
 import org.jspecify.annotations.Nullable;
 
 /** What the address of the page of usage asks for. */

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.corelink.feature.usage.UsageReport.UsageLine;
-import org.corelink.files.CsvField;
-import org.corelink.history.readings.EnergyPrice;
+import org.corelink.cluster.history.metric.EnergyPrice;
+import org.corelink.feature.usage.report.UsageReport;
+import org.corelink.feature.usage.report.UsageReport.UsageLine;
+import org.corelink.shared.text.CsvField;
 
 /**
  * The table of the page of usage as CSV.

@@ -22,14 +22,21 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.People;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.Summary;
-import org.corelink.console.Console;
-import org.corelink.files.LimitException;
-import org.corelink.files.MemoryBudget;
-import org.corelink.history.readings.EnergyPrice;
+import org.corelink.cluster.history.metric.EnergyPrice;
+import org.corelink.feature.usage.hours.UsagePeriod;
+import org.corelink.feature.usage.report.IdleHosts;
+import org.corelink.feature.usage.report.UsageDays;
+import org.corelink.feature.usage.report.UsageGroups;
+import org.corelink.feature.usage.report.UsageLines;
+import org.corelink.feature.usage.report.UsageReport;
+import org.corelink.feature.usage.report.UsageReports;
 import org.corelink.job.page.JobRow;
 import org.corelink.node.label.Label;
-import org.corelink.web.Plot;
-import org.corelink.web.ReaderZone;
+import org.corelink.shared.files.LimitException;
+import org.corelink.shared.files.MemoryBudget;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.Plot;
+import org.corelink.ui.page.ReaderZone;
 import org.jspecify.annotations.Nullable;
 
 /** The page <i>Usage</i>: GPUs, GPU-hours, energy and cost of a period. Period, groups and order are in the address. */

@@ -1,5 +1,7 @@
 package org.corelink.feature.usage;
 
+import org.corelink.feature.usage.report.UsageDays;
+import org.corelink.feature.usage.report.UsageLines;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.health.ProblemLog;
+import org.corelink.cluster.simulation.SimulatedRun;
 import org.corelink.gossip.MemberState;
 import org.corelink.node.NodeState;
-import org.corelink.problem.ProblemLog;
-import org.corelink.simulation.SimulatedRun;
 
 /** Replays the hour before the start for simulated nodes, so that their stalled job shows immediately. One thread. */
 public final class EarlierJobs {

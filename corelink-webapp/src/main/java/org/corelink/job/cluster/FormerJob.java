@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.cluster.health.DetailJson;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.Exit;
 import org.corelink.job.JobLabels;
@@ -26,7 +27,6 @@ import org.corelink.job.LauncherSection;
 import org.corelink.job.WorkerActivity;
 import org.corelink.node.Detail;
 import org.corelink.node.usage.ExitReason;
-import org.corelink.problem.DetailJson;
 import org.corelink.shared.JsonObject;
 
 /**

@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
-import org.corelink.files.StateFile;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobRecordJson;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
+import org.corelink.shared.files.StateFile;
 
 /**
  * Keeps stalls, other nodes' running jobs, and the jobs of earlier releases in the file {@code job-cache}, so that a restart neither resolves a

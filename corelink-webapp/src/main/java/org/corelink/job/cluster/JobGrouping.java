@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.gpu.GpuProcess;
-import org.corelink.gpu.GpuReading;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.GpuUse;
 import org.corelink.job.JobResult;
 import org.corelink.job.cluster.Job.GpuKey;
 import org.corelink.job.cluster.Job.JobGpu;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.gpu.GpuReading;
 import org.jspecify.annotations.Nullable;
 
 /**

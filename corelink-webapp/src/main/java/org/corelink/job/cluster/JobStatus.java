@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.corelink.cluster.ClusterState.FoundProblem;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemKind;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
 import org.corelink.node.Detail;
 import org.corelink.node.usage.ExitReason;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemKind;
 import org.jspecify.annotations.Nullable;
 
 /**

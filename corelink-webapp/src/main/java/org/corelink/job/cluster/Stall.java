@@ -6,11 +6,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.health.DetailText;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.cluster.Job.JobGpu;
 import org.corelink.job.cluster.Suspect.Rank;
 import org.corelink.node.Detail;
-import org.corelink.problem.DetailText;
 
 /**
  * A stall that has been reported. It lasts until the job makes progress or its waiting workers exit, whatever else becomes unknown.

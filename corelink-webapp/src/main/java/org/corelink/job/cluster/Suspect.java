@@ -3,10 +3,10 @@ package org.corelink.job.cluster;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import org.corelink.cluster.health.DetailText;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobRecord;
 import org.corelink.node.Detail;
-import org.corelink.problem.DetailText;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.health.Problem;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobRecord.GpuUse;
 import org.corelink.job.cluster.Job.GpuKey;
 import org.corelink.job.cluster.Job.JobGpu;
 import org.corelink.job.cluster.Suspect.Rank;
 import org.corelink.node.Detail;
-import org.corelink.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**

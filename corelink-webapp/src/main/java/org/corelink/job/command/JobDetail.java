@@ -7,14 +7,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Quantity;
-import org.corelink.feature.terminal.CellText;
-import org.corelink.feature.terminal.StyledLine;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.JobSummary;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.list.JobEntry;
-import org.corelink.local.TerminalTime;
+import org.corelink.ui.table.CellText;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.terminal.TerminalTime;
 import org.jspecify.annotations.Nullable;
 
 /** The output of {@code corelink jobs ID}. */

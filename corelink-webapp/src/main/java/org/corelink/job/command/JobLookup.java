@@ -26,9 +26,9 @@ import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.reservation.NodeNames;
-import org.corelink.local.Caller;
-import org.corelink.local.CommandException;
 import org.corelink.shared.Impure;
+import org.corelink.ui.terminal.Caller;
+import org.corelink.ui.terminal.CommandException;
 
 /** Finds the jobs that the caller of a local command names. */
 @Impure

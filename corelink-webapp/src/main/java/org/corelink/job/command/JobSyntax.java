@@ -1,15 +1,15 @@
 package org.corelink.job.command;
 
-import static org.corelink.local.CommandSyntax.FORWARDED;
-import static org.corelink.local.CommandSyntax.JSON;
+import static org.corelink.ui.terminal.CommandSyntax.FORWARDED;
+import static org.corelink.ui.terminal.CommandSyntax.JSON;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.corelink.local.ClientSteps;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandSyntax;
-import org.corelink.local.CommandSyntax.Operands;
-import org.corelink.local.CommandSyntax.Option;
+import org.corelink.ui.terminal.ClientSteps;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandSyntax;
+import org.corelink.ui.terminal.CommandSyntax.Operands;
+import org.corelink.ui.terminal.CommandSyntax.Option;
 
 /** The commands that act on jobs. */
 public final class JobSyntax {

@@ -8,19 +8,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
-import org.corelink.feature.terminal.StyledLine;
-import org.corelink.feature.terminal.StyledLine.Style;
-import org.corelink.feature.terminal.TextTable;
-import org.corelink.feature.terminal.TextTable.Entry;
-import org.corelink.feature.terminal.TextTable.Field;
+import org.corelink.cluster.search.JobQuery;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobEntry.State;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.UnlistedNode;
-import org.corelink.local.ClientTerminal;
-import org.corelink.local.TerminalTime;
-import org.corelink.search.JobQuery;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.table.StyledLine.Style;
+import org.corelink.ui.table.TextTable;
+import org.corelink.ui.table.TextTable.Entry;
+import org.corelink.ui.table.TextTable.Field;
+import org.corelink.ui.terminal.ClientTerminal;
+import org.corelink.ui.terminal.TerminalTime;
 
 /** The output of {@code corelink jobs}: a table, a summary, and the nodes whose jobs are missing. */
 public final class JobTable {

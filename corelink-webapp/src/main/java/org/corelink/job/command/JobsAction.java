@@ -13,8 +13,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
-import org.corelink.feature.terminal.TerminalSyntax;
-import org.corelink.feature.terminal.TextTable;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
@@ -25,14 +23,16 @@ import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.reservation.NodeNames;
-import org.corelink.local.ClientSteps;
-import org.corelink.local.ClientTerminal;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandException;
-import org.corelink.local.CommandSyntax;
-import org.corelink.local.LocalReply;
-import org.corelink.local.TerminalTime;
 import org.corelink.shared.Impure;
+import org.corelink.ui.table.TerminalSyntax;
+import org.corelink.ui.table.TextTable;
+import org.corelink.ui.terminal.ClientSteps;
+import org.corelink.ui.terminal.ClientTerminal;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.CommandSyntax;
+import org.corelink.ui.terminal.LocalReply;
+import org.corelink.ui.terminal.TerminalTime;
 
 /** One call of {@code corelink jobs}. */
 @Impure

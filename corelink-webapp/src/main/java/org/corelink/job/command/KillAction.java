@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.feature.terminal.StyledLine;
-import org.corelink.files.ShellWord;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
@@ -21,13 +19,15 @@ import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
 import org.corelink.job.reservation.NodeNames;
-import org.corelink.local.ClientSteps;
-import org.corelink.local.ClientTerminal;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandException;
-import org.corelink.local.CommandSyntax;
-import org.corelink.local.LocalReply;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.ShellWord;
+import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.terminal.ClientSteps;
+import org.corelink.ui.terminal.ClientTerminal;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.CommandSyntax;
+import org.corelink.ui.terminal.LocalReply;
 
 /** One call of {@code corelink kill}. */
 @Impure

@@ -6,14 +6,14 @@ import java.util.Map;
 import java.util.Optional;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
-import org.corelink.linux.RunningProcess;
-import org.corelink.local.ClientSteps;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandException;
-import org.corelink.local.CommandSyntax;
-import org.corelink.local.LocalReply;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
+import org.corelink.ui.terminal.ClientSteps;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.CommandSyntax;
+import org.corelink.ui.terminal.LocalReply;
 
 /** One call of {@code corelink logs ID}. The server only names the file. */
 @Impure

@@ -13,15 +13,15 @@ import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobListJson;
-import org.corelink.local.ClientSteps;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandException;
-import org.corelink.local.CommandSyntax;
-import org.corelink.local.LocalReply;
-import org.corelink.local.SshTarget;
 import org.corelink.node.machine.KernelLog;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.Impure;
+import org.corelink.ui.terminal.ClientSteps;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.CommandSyntax;
+import org.corelink.ui.terminal.LocalReply;
+import org.corelink.ui.terminal.SshTarget;
 
 /** One call of {@code corelink wait}. It reports the first jobs that are over, and has the client ask again for the rest. */
 @Impure

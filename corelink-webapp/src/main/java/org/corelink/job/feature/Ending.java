@@ -3,12 +3,12 @@ package org.corelink.job.feature;
 import jakarta.servlet.http.HttpServlet;
 import java.util.HashMap;
 import java.util.Map;
-import org.corelink.console.Console;
-import org.corelink.feature.Feature;
 import org.corelink.job.kill.EndForm;
 import org.corelink.job.kill.EndProcessServlet;
 import org.corelink.job.kill.JobKiller;
 import org.corelink.job.kill.KillJobServlet;
+import org.corelink.ui.Feature;
+import org.corelink.ui.context.Console;
 
 /** Kills GPU processes and jobs on this node. Without root, the web UI can only cancel queued jobs. */
 public final class Ending implements Feature {

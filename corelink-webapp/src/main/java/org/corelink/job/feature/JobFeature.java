@@ -10,18 +10,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.api.Route;
 import org.corelink.cluster.ClusterState.FoundProblem;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
-import org.corelink.console.ConsoleGossip;
-import org.corelink.feature.Feature;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog.EventDetails;
+import org.corelink.cluster.history.EventRecorder;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog.EventDetails;
-import org.corelink.history.EventRecorder;
 import org.corelink.job.cluster.EarlierJobs;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobCache;
@@ -35,7 +32,10 @@ import org.corelink.node.Detail;
 import org.corelink.node.HostReading;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
-import org.corelink.web.StalledProgram;
+import org.corelink.ui.Feature;
+import org.corelink.ui.api.Route;
+import org.corelink.ui.context.ConsoleGossip;
+import org.corelink.ui.page.dashboard.StalledProgram;
 
 /** Records this node's jobs, exchanges records with other nodes, and reports jobs that stall or fail. */
 @Impure

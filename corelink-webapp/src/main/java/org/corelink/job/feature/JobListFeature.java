@@ -10,20 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.corelink.api.Route;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
-import org.corelink.console.Console;
-import org.corelink.console.ConsoleFacts;
-import org.corelink.console.Menu;
-import org.corelink.feature.Feature;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListResource;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.page.JobFeed;
-import org.corelink.live.JobChannel;
 import org.corelink.shared.Impure;
+import org.corelink.ui.Feature;
+import org.corelink.ui.api.Route;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.ConsoleFacts;
+import org.corelink.ui.context.Menu;
+import org.corelink.ui.live.JobChannel;
 
 /** The Jobs tab and its live updates. It does nothing while no Jobs page is open. */
 @Impure

@@ -5,7 +5,7 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.regex.Pattern;
-import org.corelink.web.ProcessLine;
+import org.corelink.ui.page.node.ProcessLine;
 import org.jspecify.annotations.Nullable;
 
 /** The command by which a person ends a process of their own, to copy to a terminal. */

@@ -9,13 +9,13 @@ import java.util.Optional;
 import org.corelink.auth.FormToken;
 import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.PersonRequest;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.job.kill.EndedProcess.EndedLine;
 import org.corelink.job.kill.KillRule.Verdict;
-import org.corelink.linux.AppArmor;
-import org.corelink.linux.RunningProcess;
-import org.corelink.web.ProcessLine;
+import org.corelink.node.linux.AppArmor;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.ui.page.node.ProcessLine;
 import org.jspecify.annotations.Nullable;
 
 /** The buttons that end processes of this node, and the results. */

@@ -7,20 +7,20 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.corelink.auth.AuditLog;
 import org.corelink.auth.FormServlet;
 import org.corelink.auth.FormToken;
 import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.Permission;
 import org.corelink.auth.StepUp;
+import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.pam.ProcessEnder;
 import org.corelink.cluster.ClusterView;
-import org.corelink.console.Console;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.GpuProcess;
 import org.corelink.job.kill.ProcessEnding.Choice;
 import org.corelink.job.kill.ProcessEnding.Outcome;
+import org.corelink.node.gpu.GpuProcess;
 import org.corelink.shared.Impure;
+import org.corelink.ui.context.Console;
 import org.jspecify.annotations.Nullable;
 
 /**

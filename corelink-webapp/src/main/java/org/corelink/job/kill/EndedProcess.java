@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 
 /**
  * A process that the user of a session wanted to end. The page shows what has become of it.

@@ -10,20 +10,20 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.PersonRequest;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
-import org.corelink.console.Console;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.GpuProcess.Owner;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.KillCommands;
 import org.corelink.job.kill.KillPlan.Obstacle;
 import org.corelink.job.kill.KilledJob.Progress;
+import org.corelink.node.gpu.GpuProcess.Owner;
 import org.corelink.shared.Impure;
-import org.corelink.web.NodeNotices;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.NodeNotices;
 import org.jspecify.annotations.Nullable;
 
 /** The Kill button of a job, its confirmation on the job's page, and the result. */

@@ -10,17 +10,17 @@ import java.util.Optional;
 import org.corelink.auth.FormServlet;
 import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.Permission;
-import org.corelink.auth.Role;
 import org.corelink.auth.StepUp;
+import org.corelink.auth.access.Role;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
 import org.corelink.cluster.KnownNodes.Moment;
-import org.corelink.console.Console;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.kill.KillPlan.Obstacle;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
+import org.corelink.ui.context.Console;
 
 /**
  * Kills a job's processes on this node, or cancels a queued job: {@code POST} with the session's token and {@code job}, and {@code force=true} for SIGKILL. It

@@ -1,7 +1,7 @@
 package org.corelink.job.kill;
 
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
-import org.corelink.exec.ProcessUser.Evidence;
+import org.corelink.node.owner.ProcessUser.Evidence;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,7 +4,7 @@ import jakarta.servlet.http.HttpSession;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 
 /**
  * The job that the user of a session killed last. Its page shows what became of it.

@@ -15,9 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.health.DetailText;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuReading;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobState;
 import org.corelink.job.QueueOrder;
@@ -33,9 +32,10 @@ import org.corelink.job.list.JobEntry.Place;
 import org.corelink.job.list.JobEntry.QueueSlot;
 import org.corelink.job.list.JobEntry.State;
 import org.corelink.job.reservation.NodeBookings;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuReading;
 import org.corelink.node.reservation.Reservation;
-import org.corelink.problem.DetailText;
-import org.corelink.web.NodePage;
+import org.corelink.ui.page.node.NodePage;
 import org.jspecify.annotations.Nullable;
 
 /** Turns jobs, queues and reservations into rows of the job list. */

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.search.JobQuery;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobEntry.State;
-import org.corelink.search.JobQuery;
 import org.jspecify.annotations.Nullable;
 
 /**

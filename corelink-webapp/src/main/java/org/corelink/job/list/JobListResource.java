@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.List;
-import org.corelink.api.ApiResponse;
-import org.corelink.api.Route;
-import org.corelink.api.Route.Call;
-import org.corelink.api.Snapshot;
-import org.corelink.files.WorkQueue;
+import org.corelink.cluster.search.JobQuery;
 import org.corelink.job.cluster.JobTracker;
-import org.corelink.search.JobQuery;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.WorkQueue;
+import org.corelink.ui.api.ApiResponse;
+import org.corelink.ui.api.Route;
+import org.corelink.ui.api.Route.Call;
+import org.corelink.ui.api.Snapshot;
 
 /** {@code /api/v1/jobs}: what the Jobs tab lists. */
 @Impure

@@ -1,8 +1,8 @@
 package org.corelink.job.list;
 
 import java.util.List;
-import org.corelink.api.Route;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.ui.api.Route;
 
 /** The API resources for jobs. */
 public record JobResources(JobTracker tracker) {

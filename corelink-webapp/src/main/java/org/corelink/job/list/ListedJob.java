@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
+import org.corelink.cluster.search.SearchedJob;
+import org.corelink.cluster.search.SearchedJob.Measure;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.list.JobEntry.Place;
-import org.corelink.search.SearchedJob;
-import org.corelink.search.SearchedJob.Measure;
 import org.jspecify.annotations.Nullable;
 
 /** A row of the job list as a search sees it. */

@@ -2,7 +2,7 @@ package org.corelink.job.list;
 
 import java.util.List;
 import org.corelink.cluster.ClusterView;
-import org.corelink.gpu.Unit;
+import org.corelink.cluster.health.DetailJson;
 import org.corelink.job.JobRecordJson;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
@@ -11,8 +11,8 @@ import org.corelink.job.cluster.Job.JobGpu;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.KillCommands;
 import org.corelink.job.cluster.Suspect;
+import org.corelink.node.gpu.Unit;
 import org.corelink.node.usage.ExitReason;
-import org.corelink.problem.DetailJson;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
 import org.jspecify.annotations.Nullable;

@@ -9,9 +9,9 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.GpuProcess;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.job.cluster.Replicas;
+import org.corelink.node.gpu.GpuProcess;
 
 /** A node whose jobs are missing from the list, or some of them. */
 public record UnlistedNode(NodeId node, String host, Reason reason) {

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.gpu.GpuProcess;
-import org.corelink.gpu.Unit;
 import org.corelink.node.NodeState;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.gpu.Unit;
 import org.corelink.node.usage.ServedModel;
 import org.jspecify.annotations.Nullable;
 

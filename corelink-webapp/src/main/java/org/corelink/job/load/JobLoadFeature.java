@@ -9,15 +9,15 @@ import java.util.function.Supplier;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
-import org.corelink.feature.Feature;
 import org.corelink.job.LauncherReport;
-import org.corelink.linux.Cgroups;
-import org.corelink.linux.LinuxProcess;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeState;
+import org.corelink.node.linux.Cgroups;
+import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.usage.JobLoad;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.ui.Feature;
 import org.jspecify.annotations.Nullable;
 
 /** Publishes the CPU, RAM and I/O of this node's jobs. While no job runs, it reads nothing and has no timer. */

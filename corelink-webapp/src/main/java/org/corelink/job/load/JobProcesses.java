@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
 import org.corelink.job.load.ProcessMeter.Counters;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcStat;
-import org.corelink.linux.ProcessTree;
-import org.corelink.linux.SchedStat;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcStat;
+import org.corelink.node.linux.ProcessTree;
+import org.corelink.node.linux.SchedStat;
 
 /** The processes of one job, and what they did in the last interval. Not thread-safe. */
 final class JobProcesses {

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.corelink.linux.HostCounters;
-import org.corelink.linux.ProcessTable;
-import org.corelink.linux.ProcessTree;
-import org.corelink.linux.Uptime;
+import org.corelink.node.linux.HostCounters;
+import org.corelink.node.linux.ProcessTable;
+import org.corelink.node.linux.ProcessTree;
+import org.corelink.node.linux.Uptime;
 import org.corelink.node.usage.JobLoad;
 import org.jspecify.annotations.Nullable;
 

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
-import org.corelink.linux.CpuTimes;
-import org.corelink.linux.HostCounters;
+import org.corelink.node.linux.CpuTimes;
+import org.corelink.node.linux.HostCounters;
 
 /**
  * The CPU and memory counters of the node at one moment.

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcStat;
-import org.corelink.linux.SchedStat;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcStat;
+import org.corelink.node.linux.SchedStat;
 import org.jspecify.annotations.Nullable;
 
 /** The counters of one process of a job, and how they have changed in the last interval. Not thread-safe. */

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.SchedStat;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.SchedStat;
 
 /**
  * Follows the threads of a process other than its main thread. If there are too many to read, it keeps the busy ones, and tries the

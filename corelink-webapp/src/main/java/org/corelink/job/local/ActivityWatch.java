@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.corelink.exec.SocketTraffic;
 import org.corelink.job.WorkerActivity;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcStat;
-import org.corelink.linux.SchedStat;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcStat;
+import org.corelink.node.linux.SchedStat;
+import org.corelink.node.syscall.SocketTraffic;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -24,7 +24,7 @@ import org.corelink.job.NodeJobs;
 import org.corelink.job.local.JobJournal.Entry;
 import org.corelink.job.local.JobJournal.Header;
 import org.corelink.job.local.JobJournal.ServerState;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.usage.ExitReason;
 import org.jspecify.annotations.Nullable;

@@ -2,9 +2,9 @@ package org.corelink.job.local;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import org.corelink.exec.ProcessContainer;
 import org.corelink.job.Exit;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.owner.ProcessContainer;
 import org.corelink.node.slurm.SlurmStatus;
 import org.corelink.shared.Impure;
 

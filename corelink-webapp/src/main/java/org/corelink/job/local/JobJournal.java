@@ -15,10 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.corelink.files.FileCalls;
-import org.corelink.files.FileErrors;
-import org.corelink.files.WriteLog;
-import org.corelink.history.JsonLines;
+import org.corelink.cluster.history.JsonLines;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecordJson;
 import org.corelink.shared.EnumWords;
@@ -27,6 +24,9 @@ import org.corelink.shared.JsonObject;
 import org.corelink.shared.NewestMap;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.RegularFile;
+import org.corelink.shared.files.FileCalls;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.WriteLog;
 import org.jspecify.annotations.Nullable;
 
 /**

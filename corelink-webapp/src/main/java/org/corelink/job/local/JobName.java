@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.gpu.ProgramName;
+import org.corelink.node.launcher.ProgramName;
 
 /**
  * The name of a command as its user knows it: the script or module behind wrappers, launchers and interpreters. Other arguments can hold

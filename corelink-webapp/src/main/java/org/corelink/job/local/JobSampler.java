@@ -7,12 +7,12 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuProcess;
-import org.corelink.gpu.ThrottleReason;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobSummary;
 import org.corelink.node.NodeState;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.gpu.ThrottleReason;
 import org.corelink.node.usage.JobLoad;
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
 
 import java.util.List;
 import java.util.Optional;
-import org.corelink.gpu.Launcher.Kind;
 import org.corelink.job.Exit;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
+import org.corelink.node.launcher.Launcher.Kind;
 
 /**
  * The result of a job on one node. It is the launcher's exit status. The workers only tell a failure from a stop where that status is

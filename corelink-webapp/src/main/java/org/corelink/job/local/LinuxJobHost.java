@@ -9,22 +9,22 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.ChildProcess;
-import org.corelink.exec.Command;
-import org.corelink.exec.ExitStatuses;
-import org.corelink.exec.ProcessContainer;
-import org.corelink.exec.ProcessEnd;
-import org.corelink.exec.ProgramResult;
-import org.corelink.files.ErrorText;
 import org.corelink.job.Exit;
-import org.corelink.linux.HostCounters;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.exec.ChildProcess;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.linux.HostCounters;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.machine.KernelLog;
+import org.corelink.node.owner.ProcessContainer;
 import org.corelink.node.slurm.SlurmJobs;
 import org.corelink.node.slurm.SlurmStatus;
+import org.corelink.node.syscall.ExitStatuses;
+import org.corelink.node.syscall.ProcessEnd;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
+import org.corelink.shared.files.ErrorText;
 
 /** This host's kernel, Slurm and container engines. */
 @Impure

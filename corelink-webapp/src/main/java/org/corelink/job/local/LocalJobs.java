@@ -10,16 +10,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuProcess;
-import org.corelink.gpu.Launcher;
 import org.corelink.job.Exit;
 import org.corelink.job.LauncherReport;
 import org.corelink.job.LauncherSection;
 import org.corelink.job.WorkerActivity;
 import org.corelink.job.local.LocalJob.Worker;
-import org.corelink.linux.RunningProcess;
 import org.corelink.node.HostReading;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.launcher.Launcher;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.usage.FailedProcess;
 
 /** Watches the launchers and workers of this node, and publishes their exits for earlier releases. One thread; any may read the reports. */

@@ -3,9 +3,9 @@ package org.corelink.job.local;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
-import org.corelink.linux.Cgroups;
-import org.corelink.linux.Cgroups.Cgroup;
-import org.corelink.linux.LinuxProcess;
+import org.corelink.node.linux.Cgroups;
+import org.corelink.node.linux.Cgroups.Cgroup;
+import org.corelink.node.linux.LinuxProcess;
 
 /**
  * Notices when the kernel kills processes in the control group of a program for lack of memory: in its container, pod or job. The group

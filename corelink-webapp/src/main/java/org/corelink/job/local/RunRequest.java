@@ -2,7 +2,7 @@ package org.corelink.job.local;
 
 import java.time.Duration;
 import org.corelink.job.JobRecord;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.jspecify.annotations.Nullable;
 
 /**

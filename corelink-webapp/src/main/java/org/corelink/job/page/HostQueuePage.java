@@ -5,9 +5,9 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.corelink.console.Console;
 import org.corelink.job.reservation.NodeBookings;
 import org.corelink.job.reservation.NodeBookings.Queued;
+import org.corelink.ui.context.Console;
 
 /** Who is queued for this node's GPUs, for the start page of a single node. */
 @Named

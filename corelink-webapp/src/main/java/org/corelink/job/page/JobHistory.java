@@ -14,19 +14,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.corelink.files.ErrorText;
-import org.corelink.files.LimitException;
-import org.corelink.files.WorkQueue;
+import org.corelink.cluster.history.MetricHistory.MetricSeries;
+import org.corelink.cluster.history.MetricHistory.NodeHistory;
+import org.corelink.cluster.history.ReadingRecorder;
+import org.corelink.cluster.history.metric.HistoryPeriod;
+import org.corelink.cluster.history.metric.StoredReadings;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.history.MetricHistory.MetricSeries;
-import org.corelink.history.MetricHistory.NodeHistory;
-import org.corelink.history.ReadingRecorder;
-import org.corelink.history.readings.HistoryPeriod;
-import org.corelink.history.readings.StoredReadings;
 import org.corelink.job.cluster.Job.GpuKey;
+import org.corelink.node.gpu.GpuMetric;
 import org.corelink.shared.Impure;
 import org.corelink.shared.NewestMap;
+import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.files.LimitException;
+import org.corelink.shared.files.WorkQueue;
 import org.jspecify.annotations.Nullable;
 
 /** The history of a job's GPUs, from the samples that the charts of nodes use. Thread-safe. */

@@ -6,9 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.corelink.cluster.search.SearchedJob;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.ListedJob;
-import org.corelink.search.SearchedJob;
 import org.jspecify.annotations.Nullable;
 
 /**

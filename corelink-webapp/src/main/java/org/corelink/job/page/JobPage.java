@@ -23,8 +23,6 @@ import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Quantity;
-import org.corelink.console.Console;
-import org.corelink.gpu.GpuMetric;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobSummary;
 import org.corelink.job.cluster.Job.GpuKey;
@@ -38,8 +36,10 @@ import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntries;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.list.JobUsage;
-import org.corelink.web.NodePage;
-import org.corelink.web.ReaderZone;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.node.NodePage;
 import org.jspecify.annotations.Nullable;
 
 /** A job: its result or progress, its charts and GPUs, the cause of a stall or failure, and the next step. */

@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
-import org.corelink.history.readings.HistoryPeriod;
-import org.corelink.history.readings.StoredReadings.GpuEnergy;
+import org.corelink.cluster.history.metric.HistoryPeriod;
+import org.corelink.cluster.history.metric.StoredReadings.GpuEnergy;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.Job.GpuKey;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.Suspect;
 import org.corelink.job.list.JobCells;
-import org.corelink.web.NodePage;
-import org.corelink.web.ReaderZone;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.node.NodePage;
 import org.jspecify.annotations.Nullable;
 
 /**

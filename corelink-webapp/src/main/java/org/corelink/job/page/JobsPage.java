@@ -17,12 +17,10 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.Quantity;
-import org.corelink.console.Console;
-import org.corelink.console.ConsoleFacts;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
@@ -33,9 +31,11 @@ import org.corelink.job.list.JobPeriod;
 import org.corelink.job.list.UnlistedNode;
 import org.corelink.job.list.UnlistedNode.Reason;
 import org.corelink.shared.Impure;
-import org.corelink.web.NodeNotices;
-import org.corelink.web.NodePage;
-import org.corelink.web.ReaderZone;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.context.ConsoleFacts;
+import org.corelink.ui.page.NodeNotices;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.node.NodePage;
 import org.jspecify.annotations.Nullable;
 
 /** The Jobs tab. The URL has the search, the state, the period, the sort order and the page. */

@@ -1,8 +1,8 @@
 package org.corelink.job.queue;
 
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.FreeGpu;
-import org.corelink.gpu.Gpu;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.FreeGpu;
+import org.corelink.node.gpu.Gpu;
 
 /** Which GPUs a command can use. */
 @FunctionalInterface

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import org.corelink.files.PeriodEnd;
-import org.corelink.gpu.Gpu;
 import org.corelink.job.local.RunRequest;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.Reservation.Scheduler;
+import org.corelink.shared.text.PeriodEnd;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,13 +9,13 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.Availability.Reason;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.gpu.host.GpuVendor;
-import org.corelink.search.Query;
-import org.corelink.search.SearchContext;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.SearchContext;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.gpu.host.GpuVendor;
 
 /** Chooses GPUs of this node by a search. */
 public record GpuSearch(Query query, String user, Supplier<ClusterView> view) implements GpuChoice {

@@ -9,11 +9,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuProcess;
-import org.corelink.gpu.GpuTopology.Path;
-import org.corelink.gpu.ProcessKind;
-import org.corelink.gpu.host.GpuVendor;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.gpu.GpuTopology.Path;
+import org.corelink.node.gpu.ProcessKind;
+import org.corelink.node.gpu.host.GpuVendor;
 
 /**
  * Picks the best set among the GPUs that are available now. It never waits for a better one.

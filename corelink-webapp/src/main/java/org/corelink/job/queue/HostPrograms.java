@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.corelink.exec.ProcessContainer;
-import org.corelink.exec.ProcessEnd;
-import org.corelink.gpu.DeviceNodes;
-import org.corelink.gpu.Gpu;
 import org.corelink.job.local.RunRequest;
-import org.corelink.linux.HostCounters;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcStat;
-import org.corelink.linux.ProcessTable;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.source.DeviceNodes;
+import org.corelink.node.linux.HostCounters;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcStat;
+import org.corelink.node.linux.ProcessTable;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.owner.ProcessContainer;
+import org.corelink.node.syscall.ProcessEnd;
 
 /**
  * Finds what a program has left running when its first process has ended.

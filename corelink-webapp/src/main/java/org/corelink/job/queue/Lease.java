@@ -5,9 +5,9 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Objects;
-import org.corelink.gpu.Gpu;
 import org.corelink.job.local.RunRequest;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.jspecify.annotations.Nullable;
 

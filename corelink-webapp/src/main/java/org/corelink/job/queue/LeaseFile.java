@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.files.StateFile;
 import org.corelink.job.local.RunRequest;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.shared.files.StateFile;
 import org.jspecify.annotations.Nullable;
 
 /**

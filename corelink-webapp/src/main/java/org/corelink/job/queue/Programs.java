@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.corelink.gpu.Gpu;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.linux.RunningProcess;
 
 /** What runs on this host. Any thread; no call blocks. */
 interface Programs {

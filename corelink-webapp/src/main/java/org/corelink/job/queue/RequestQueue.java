@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.job.QueueOrder;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.jspecify.annotations.Nullable;
 
 /** The requests that wait for this node's GPUs, and whose turn it is. One thread at a time. */

@@ -12,18 +12,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.corelink.exec.UserName;
-import org.corelink.files.StateFile;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuProcess;
 import org.corelink.job.QueueOrder;
-import org.corelink.linux.RunningProcess;
-import org.corelink.linux.Uptime;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.linux.Uptime;
+import org.corelink.node.owner.UserName;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.node.reservation.Reservations;
 import org.corelink.node.reservation.Reservations.Change;
+import org.corelink.shared.files.StateFile;
 import org.jspecify.annotations.Nullable;
 
 /** The reservations of this node by users, jobs and programs. Any thread. */

@@ -11,10 +11,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
-import org.corelink.gpu.Gpu;
-import org.corelink.local.TerminalTime;
+import org.corelink.node.gpu.Gpu;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.PrintableText;
+import org.corelink.ui.terminal.TerminalTime;
 
 /**
  * Tells somebody in a terminal who holds a node's GPUs.

@@ -8,13 +8,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.Availability.Reason;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.host.GpuVendor;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.SearchContext;
 import org.corelink.job.queue.GpuSelection;
-import org.corelink.search.Query;
-import org.corelink.search.SearchContext;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.host.GpuVendor;
 
 /**
  * Chooses the GPUs for a reservation.

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.host.GpuVendor;
-import org.corelink.local.TerminalTime;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.JsonFields;
+import org.corelink.ui.terminal.TerminalTime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.files.KnownWords;
-import org.corelink.files.ShellWord;
-import org.corelink.local.CommandException;
-import org.corelink.local.SshTarget;
+import org.corelink.shared.text.KnownWords;
+import org.corelink.shared.text.ShellWord;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.SshTarget;
 
 /** Nodes in commands that people type or paste. */
 public final class NodeNames {

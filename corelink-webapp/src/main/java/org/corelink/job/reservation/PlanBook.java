@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.corelink.files.StateFile;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
+import org.corelink.shared.files.StateFile;
 
 /** The reservations of this node that begin later. Any thread. */
 final class PlanBook {

@@ -3,8 +3,8 @@ package org.corelink.job.reservation;
 import static org.corelink.job.reservation.ReservationSyntax.ALL;
 import static org.corelink.job.reservation.ReservationSyntax.FROM;
 import static org.corelink.job.reservation.ReservationSyntax.NODE;
-import static org.corelink.local.CommandException.usage;
-import static org.corelink.local.CommandSyntax.JSON;
+import static org.corelink.ui.terminal.CommandException.usage;
+import static org.corelink.ui.terminal.CommandSyntax.JSON;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,15 +15,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
-import org.corelink.files.TypedTime;
 import org.corelink.job.reservation.ReservationControl.Result;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandException;
-import org.corelink.local.LocalReply;
-import org.corelink.local.LocalRequest;
-import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.shared.JsonFields;
+import org.corelink.shared.text.TypedTime;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.LocalReply;
+import org.corelink.ui.terminal.LocalRequest;
+import org.corelink.ui.terminal.TerminalTime;
 
 /** One call of {@code corelink release}. Other users' reservations are only released if their GPUs are named. */
 record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArguments arguments, TerminalTime time) {

@@ -8,10 +8,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import org.corelink.local.CommandException;
-import org.corelink.local.LocalCommand;
-import org.corelink.local.LocalReply;
 import org.corelink.shared.Impure;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.LocalCommand;
+import org.corelink.ui.terminal.LocalReply;
 
 /** Serves {@code corelink reserve} and {@code release}, one at a time, so that simultaneous commands get different GPUs. */
 @Impure

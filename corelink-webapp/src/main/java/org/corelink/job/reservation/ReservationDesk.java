@@ -5,8 +5,8 @@ import java.util.function.Predicate;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.job.reservation.ReservationControl.Result;
-import org.corelink.local.TerminalTime;
 import org.corelink.node.reservation.Reservation;
+import org.corelink.ui.terminal.TerminalTime;
 
 /** What {@code corelink reserve} and {@code release} need from the server. */
 interface ReservationDesk {

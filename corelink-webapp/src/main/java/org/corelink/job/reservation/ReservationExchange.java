@@ -13,13 +13,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
-import org.corelink.files.BlockingThreads;
 import org.corelink.gossip.NodeId;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.reservation.ReservationReading.Question;
 import org.corelink.node.reservation.ReservationReading.Reply;
+import org.corelink.shared.files.BlockingThreads;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,14 +9,14 @@ import java.util.Objects;
 import java.util.Optional;
 import org.corelink.auth.FormToken;
 import org.corelink.auth.PersonRequest;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
-import org.corelink.console.Console;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.reservation.Reservation;
-import org.corelink.web.NodeAddress;
-import org.corelink.web.ReaderZone;
+import org.corelink.ui.context.Console;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.node.NodeAddress;
 
 /** The reservations of a node, the forms that reserve GPUs and end reservations, and the result of the last one. */
 @Named

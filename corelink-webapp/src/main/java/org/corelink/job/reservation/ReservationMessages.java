@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
-import org.corelink.files.ShellWord;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuProcess;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.queue.Lease;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
+import org.corelink.shared.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,18 +8,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.corelink.api.ApiResponse;
-import org.corelink.api.ApiResponse.Problem;
-import org.corelink.api.ReservationJson;
-import org.corelink.api.Route;
-import org.corelink.api.Route.Call;
-import org.corelink.api.Snapshot;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.job.reservation.ReservationControl.Result;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.JsonFields;
+import org.corelink.ui.api.ApiResponse;
+import org.corelink.ui.api.ApiResponse.Problem;
+import org.corelink.ui.api.ReservationJson;
+import org.corelink.ui.api.Route;
+import org.corelink.ui.api.Route.Call;
+import org.corelink.ui.api.Snapshot;
 
 /** Lists reserved GPUs, reserves GPUs, and ends reservations. */
 public record ReservationResources(ReservationControl reservations) {

@@ -13,9 +13,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.corelink.auth.AuditLog;
-import org.corelink.auth.AuditLog.AuditEvent;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.AuditLog;
+import org.corelink.auth.access.AuditLog.AuditEvent;
+import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
@@ -24,15 +24,15 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.queue.QueueReading;
 import org.corelink.job.queue.ReservationBook;
 import org.corelink.job.reservation.ReservationControl.Result;
-import org.corelink.linux.RunningProcess;
-import org.corelink.local.TerminalTime;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.NodeSources.NodeSource;
 import org.corelink.node.label.RestartNotice;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.reservation.ReservationRequest;
+import org.corelink.ui.terminal.TerminalTime;
 
 /**
  * Where all requests for reservations pass: those of people at this console, and those that other consoles send for their

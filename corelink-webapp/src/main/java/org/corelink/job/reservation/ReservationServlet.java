@@ -14,15 +14,15 @@ import java.util.function.Supplier;
 import org.corelink.auth.FormServlet;
 import org.corelink.auth.Permission;
 import org.corelink.auth.Permission.Verdict;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
-import org.corelink.files.TypedDuration;
-import org.corelink.files.TypedTime;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.reservation.ReservationControl.Result;
 import org.corelink.shared.JsonFields;
-import org.corelink.web.NodePage;
-import org.corelink.web.ReaderZone;
+import org.corelink.shared.text.TypedDuration;
+import org.corelink.shared.text.TypedTime;
+import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.page.node.NodePage;
 
 /** Takes the forms on the page of a node that reserve GPUs and end reservations. It leads back to that page. */
 public final class ReservationServlet extends FormServlet {

@@ -1,18 +1,18 @@
 package org.corelink.job.reservation;
 
-import static org.corelink.local.CommandException.usage;
-import static org.corelink.local.CommandSyntax.JSON;
+import static org.corelink.ui.terminal.CommandException.usage;
+import static org.corelink.ui.terminal.CommandSyntax.JSON;
 
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.corelink.files.TypedEnd;
-import org.corelink.files.TypedIndexes;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandException;
-import org.corelink.local.CommandSyntax;
-import org.corelink.local.CommandSyntax.Operands;
-import org.corelink.local.CommandSyntax.Option;
+import org.corelink.shared.text.TypedEnd;
+import org.corelink.shared.text.TypedIndexes;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.CommandSyntax;
+import org.corelink.ui.terminal.CommandSyntax.Operands;
+import org.corelink.ui.terminal.CommandSyntax.Option;
 
 /** The commands that give out GPUs, or keep jobs off them. */
 public final class ReservationSyntax {

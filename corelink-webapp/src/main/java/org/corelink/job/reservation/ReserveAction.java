@@ -12,19 +12,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.gpu.Gpu;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.Query.QueryResult;
+import org.corelink.cluster.search.SearchContext;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.reservation.ReservationControl.Result;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandException;
-import org.corelink.local.LocalReply;
-import org.corelink.local.LocalRequest;
-import org.corelink.local.TerminalTime;
+import org.corelink.node.gpu.Gpu;
 import org.corelink.node.reservation.Reservation;
-import org.corelink.search.Query;
-import org.corelink.search.Query.QueryResult;
-import org.corelink.search.SearchContext;
 import org.corelink.shared.JsonFields;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.LocalReply;
+import org.corelink.ui.terminal.LocalRequest;
+import org.corelink.ui.terminal.TerminalTime;
 
 /** One call of {@code corelink reserve}. */
 final class ReserveAction {

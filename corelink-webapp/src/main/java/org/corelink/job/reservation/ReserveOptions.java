@@ -5,17 +5,17 @@ import static org.corelink.job.reservation.ReservationSyntax.FROM;
 import static org.corelink.job.reservation.ReservationSyntax.NODE;
 import static org.corelink.job.reservation.ReservationSyntax.NOTE;
 import static org.corelink.job.reservation.ReservationSyntax.SEARCH;
-import static org.corelink.local.CommandException.usage;
-import static org.corelink.local.CommandSyntax.JSON;
+import static org.corelink.ui.terminal.CommandException.usage;
+import static org.corelink.ui.terminal.CommandSyntax.JSON;
 
 import java.time.Instant;
 import java.time.zone.ZoneRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.corelink.files.TypedEnd;
-import org.corelink.local.CommandArguments;
-import org.corelink.local.CommandException;
+import org.corelink.shared.text.TypedEnd;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
 
 /**
  * What {@code corelink reserve} asks for.

@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.corelink.cluster.simulation.SimulatedNode;
+import org.corelink.cluster.simulation.SimulatedNodes;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.queue.QueueReading;
@@ -19,8 +21,6 @@ import org.corelink.node.NodeState;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.shared.Impure;
-import org.corelink.simulation.SimulatedNode;
-import org.corelink.simulation.SimulatedNodes;
 
 /** The reservations of simulated nodes that begin later, and the people who wait for their GPUs. Any thread. */
 @Impure

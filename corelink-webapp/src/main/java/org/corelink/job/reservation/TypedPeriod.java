@@ -6,13 +6,13 @@ import java.time.zone.ZoneRules;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.files.PeriodEnd;
-import org.corelink.files.TypedDuration;
-import org.corelink.files.TypedEnd;
-import org.corelink.files.TypedEnd.Limit;
-import org.corelink.files.TypedText;
-import org.corelink.files.TypedTime;
 import org.corelink.node.reservation.ReservationRequest;
+import org.corelink.shared.text.PeriodEnd;
+import org.corelink.shared.text.TypedDuration;
+import org.corelink.shared.text.TypedEnd;
+import org.corelink.shared.text.TypedEnd.Limit;
+import org.corelink.shared.text.TypedText;
+import org.corelink.shared.text.TypedTime;
 import org.jspecify.annotations.Nullable;
 
 /**

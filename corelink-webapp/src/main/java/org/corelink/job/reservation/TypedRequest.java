@@ -4,9 +4,9 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
-import org.corelink.files.TypedDuration;
-import org.corelink.files.TypedText;
 import org.corelink.node.reservation.ReservationRequest;
+import org.corelink.shared.text.TypedDuration;
+import org.corelink.shared.text.TypedText;
 
 /** Requests for reservations as people and programs type them. */
 public final class TypedRequest {

@@ -17,23 +17,23 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.Availability.Reason;
-import org.corelink.gpu.Gpu;
 import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.reservation.NodeNames;
-import org.corelink.local.CommandException;
-import org.corelink.local.LocalCommand;
-import org.corelink.local.LocalReply;
-import org.corelink.local.SshTarget;
 import org.corelink.node.NodeMetric;
-import org.corelink.search.Query;
-import org.corelink.search.Query.QueryResult;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.Gpu;
 import org.corelink.shared.Impure;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.LocalCommand;
+import org.corelink.ui.terminal.LocalReply;
+import org.corelink.ui.terminal.SshTarget;
 
 /**
  * Chooses the node for {@code corelink run --node}. The command {@code place} takes the caller's process ID, the node or {@code any}, the

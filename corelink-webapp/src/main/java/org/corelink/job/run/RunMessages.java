@@ -12,9 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.gpu.Availability.Reason;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.host.GpuVendor;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.GpuRequest;
@@ -24,10 +21,13 @@ import org.corelink.job.queue.ReservationBook;
 import org.corelink.job.reservation.GpuHolders;
 import org.corelink.job.reservation.NodeNames;
 import org.corelink.job.reservation.ReservationMessages;
-import org.corelink.linux.Uptime;
-import org.corelink.local.TerminalTime;
+import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.host.GpuVendor;
+import org.corelink.node.linux.Uptime;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
+import org.corelink.ui.terminal.TerminalTime;
 
 /** What the queue tells {@code corelink run}. */
 public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {

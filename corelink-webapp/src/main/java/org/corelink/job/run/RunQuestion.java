@@ -8,18 +8,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRules;
 import java.util.List;
-import org.corelink.files.PeriodEnd;
-import org.corelink.files.TypedEnd;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.reservation.ReservationSyntax;
-import org.corelink.linux.Uptime;
-import org.corelink.local.ClientTerminal;
-import org.corelink.local.CommandSyntax;
+import org.corelink.node.linux.Uptime;
 import org.corelink.node.reservation.Reservation;
-import org.corelink.search.Query;
-import org.corelink.search.Query.QueryResult;
 import org.corelink.shared.PrintableText;
+import org.corelink.shared.text.PeriodEnd;
+import org.corelink.shared.text.TypedEnd;
+import org.corelink.ui.terminal.ClientTerminal;
+import org.corelink.ui.terminal.CommandSyntax;
 import org.jspecify.annotations.Nullable;
 
 /**

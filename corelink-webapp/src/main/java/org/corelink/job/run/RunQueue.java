@@ -15,9 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
-import org.corelink.auth.AuditLog;
-import org.corelink.auth.AuditLog.AuditEvent;
+import org.corelink.auth.access.AuditLog;
+import org.corelink.auth.access.AuditLog.AuditEvent;
 import org.corelink.cluster.Quantity;
+import org.corelink.cluster.search.Query;
 import org.corelink.job.JobRecord;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.local.JobRecorder;
@@ -25,11 +26,10 @@ import org.corelink.job.queue.GpuRequest;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.queue.Lease;
 import org.corelink.job.queue.ReservationBook;
-import org.corelink.linux.RunningProcess;
-import org.corelink.local.CommandException;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
-import org.corelink.search.Query;
 import org.corelink.shared.Impure;
+import org.corelink.ui.terminal.CommandException;
 
 /** Keeps the connections of all queued commands on one thread, and starts each when it has its GPUs. Thread-safe. */
 @Impure

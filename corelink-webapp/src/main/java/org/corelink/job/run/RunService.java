@@ -10,11 +10,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.corelink.cluster.NodeView;
-import org.corelink.exec.ProcessAccount;
-import org.corelink.files.PeriodEnd;
-import org.corelink.files.ShellWord;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.local.JobName;
 import org.corelink.job.local.JobRecorder;
@@ -22,15 +19,18 @@ import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.queue.ReservationBook;
 import org.corelink.job.reservation.ReservationService.Accounts;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.RunningProcess;
-import org.corelink.linux.Uptime;
-import org.corelink.local.CommandException;
-import org.corelink.local.LocalCommand;
-import org.corelink.local.LocalConnection;
-import org.corelink.local.TerminalTime;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.linux.Uptime;
+import org.corelink.node.owner.ProcessAccount;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.PrintableText;
+import org.corelink.shared.text.PeriodEnd;
+import org.corelink.shared.text.ShellWord;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.LocalCommand;
+import org.corelink.ui.terminal.LocalConnection;
+import org.corelink.ui.terminal.TerminalTime;
 
 /**
  * Takes the questions of {@code corelink run}, and passes them to the queue. A response has lines: {@code say TEXT}, {@code for END},

@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
-import org.corelink.exec.LibC;
+import org.corelink.node.syscall.LibC;
 import org.corelink.shared.Impure;
 
 /**

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuInventory.GpuIdentity;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuInventory.GpuIdentity;
 import org.jspecify.annotations.Nullable;
 
 /**

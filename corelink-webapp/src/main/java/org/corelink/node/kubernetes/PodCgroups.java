@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.linux.ProcFiles;
 import org.corelink.shared.Impure;
 
 /** Finds the running pods by their cgroups, which the kubelet removes when a pod ends. Works with any {@code cgroupRoot}. One thread. */

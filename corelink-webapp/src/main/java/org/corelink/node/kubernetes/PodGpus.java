@@ -17,19 +17,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.exec.Pods;
-import org.corelink.files.ForeignFile;
-import org.corelink.gpu.DeviceNodes;
-import org.corelink.gpu.Gpu;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcessTable;
-import org.corelink.linux.RootProcesses;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.source.DeviceNodes;
 import org.corelink.node.kubernetes.DeviceCheckpoint.Entry;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcessTable;
+import org.corelink.node.linux.RootProcesses;
+import org.corelink.node.owner.Pods;
 import org.corelink.node.reservation.AllocationSource;
 import org.corelink.node.reservation.Allocations;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
+import org.corelink.shared.files.ForeignFile;
 
 /**
  * Finds the GPUs that Kubernetes has assigned to pods on this node, whether or not a process uses them. It reads the kubelet's files and

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.files.KnownWords;
-import org.corelink.files.SettingsFile.SettingsEntry;
-import org.corelink.files.SettingsFile.SettingsException;
+import org.corelink.shared.files.SettingsFile.SettingsEntry;
+import org.corelink.shared.files.SettingsFile.SettingsException;
+import org.corelink.shared.text.KnownWords;
 
 /**
  * The content of a file with a label per line.

@@ -8,16 +8,16 @@ import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executor;
-import org.corelink.files.FolderWatch;
-import org.corelink.files.SettingsEdit;
-import org.corelink.files.SettingsFile;
-import org.corelink.files.SettingsFile.SettingsEntry;
-import org.corelink.files.TypedText;
-import org.corelink.files.WatchedFile;
-import org.corelink.files.WatchedFile.Content;
-import org.corelink.files.WatchedFile.WhileInvalid;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
+import org.corelink.shared.files.FolderWatch;
+import org.corelink.shared.files.SettingsEdit;
+import org.corelink.shared.files.SettingsFile;
+import org.corelink.shared.files.SettingsFile.SettingsEntry;
+import org.corelink.shared.files.WatchedFile;
+import org.corelink.shared.files.WatchedFile.Content;
+import org.corelink.shared.files.WatchedFile.WhileInvalid;
+import org.corelink.shared.text.TypedText;
 
 /**
  * Reads the labels of this node every two seconds, from the file {@value #FILE} of its data folder. Invalid lines are logged and

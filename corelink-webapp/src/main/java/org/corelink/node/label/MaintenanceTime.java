@@ -10,8 +10,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.files.TypedEnd;
-import org.corelink.files.TypedText;
+import org.corelink.shared.text.TypedEnd;
+import org.corelink.shared.text.TypedText;
 import org.jspecify.annotations.Nullable;
 
 /** The end of planned work on a node, as people write it and as nodes publish it: {@code 2026-12-20T18:00Z}. */

@@ -11,8 +11,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.corelink.linux.HostCounters;
-import org.corelink.linux.Uptime;
+import org.corelink.node.linux.HostCounters;
+import org.corelink.node.linux.Uptime;
 import org.corelink.shared.PrivateFile;
 
 /**

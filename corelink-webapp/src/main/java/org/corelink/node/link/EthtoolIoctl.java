@@ -10,8 +10,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.corelink.exec.LibC;
 import org.corelink.node.link.LinkSettings.LinkQuery;
+import org.corelink.node.syscall.LibC;
 import org.corelink.shared.Impure;
 
 /**

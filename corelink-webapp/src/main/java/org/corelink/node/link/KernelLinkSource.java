@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.linux.ProcFiles;
 import org.corelink.node.link.LinkSettings.LinkQuery;
 import org.corelink.node.link.NetworkLink.Duplex;
 import org.corelink.node.link.NetworkLink.LinkSource;
+import org.corelink.node.linux.ProcFiles;
 import org.corelink.shared.Impure;
 
 /**

@@ -13,14 +13,14 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramRunner;
-import org.corelink.files.TimedReads;
-import org.corelink.linux.HostCounters;
-import org.corelink.linux.LoginRecord;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramRunner;
+import org.corelink.node.linux.HostCounters;
+import org.corelink.node.linux.LoginRecord;
+import org.corelink.node.linux.ProcFiles;
 import org.corelink.node.machine.PreviousBoot.End;
 import org.corelink.shared.PrintableText;
+import org.corelink.shared.files.TimedReads;
 
 /**
  * What a system has recorded about the end of its previous boot.

@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import org.corelink.exec.ChildProcess;
-import org.corelink.exec.ProgramRunner;
-import org.corelink.files.StateFile;
-import org.corelink.linux.HostCounters;
+import org.corelink.node.exec.ChildProcess;
+import org.corelink.node.exec.ProgramRunner;
+import org.corelink.node.linux.HostCounters;
 import org.corelink.node.machine.PreviousBoot.End;
+import org.corelink.shared.files.StateFile;
 import org.jspecify.annotations.Nullable;
 
 /** Stores each minute that this host runs, and finds out after a reboot how the boot before has ended. Any thread. */

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.Command;
+import org.corelink.node.exec.Command;
 
 /** Finds power cuts in the log of a server's management controller. */
 final class ControllerLog {

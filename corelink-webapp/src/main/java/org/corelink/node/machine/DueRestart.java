@@ -8,8 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.corelink.files.ForeignFile;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.linux.ProcFiles;
+import org.corelink.shared.files.ForeignFile;
 
 /**
  * Packages that need a restart of the host.

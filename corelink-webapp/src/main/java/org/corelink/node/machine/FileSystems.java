@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.files.ForeignFile;
-import org.corelink.linux.FstabEntry;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.Mount;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.linux.FstabEntry;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.Mount;
+import org.corelink.node.linux.ProcFiles;
+import org.corelink.shared.files.ForeignFile;
 
 /**
  * Which mounts are this node's disks, and which are network file systems.

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.linux.ProcFiles;
 
 /**
  * Finds the hardware addresses (MAC) of network cards.

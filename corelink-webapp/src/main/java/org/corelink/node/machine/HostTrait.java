@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.LogindFiles;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.LogindFiles;
 import org.corelink.shared.EnumWords;
 
 /**

@@ -5,7 +5,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
-import org.corelink.exec.LibC;
+import org.corelink.node.syscall.LibC;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,7 +6,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import org.corelink.files.BlockingThreads;
+import org.corelink.shared.files.BlockingThreads;
 import org.jspecify.annotations.Nullable;
 
 /** One part of a {@link MachineReading}, read on its own thread so that a hang or a bug in it costs no other part. For one thread. */

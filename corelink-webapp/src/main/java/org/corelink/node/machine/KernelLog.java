@@ -15,12 +15,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.files.FileErrors;
-import org.corelink.files.TimedReads;
-import org.corelink.gpu.host.GpuVendor;
+import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.shared.NewestMap;
 import org.corelink.shared.PrintableText;
 import org.corelink.shared.RateLimiter;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.TimedReads;
 
 /**
  * Follows the errors in the log of the kernel, so that the other nodes have them if this node crashes. A thread of its own waits for the

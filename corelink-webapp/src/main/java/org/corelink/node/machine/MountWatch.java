@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.files.TimedReads;
-import org.corelink.linux.FstabEntry;
-import org.corelink.linux.Mount;
-import org.corelink.linux.ProcessTable;
+import org.corelink.node.linux.FstabEntry;
+import org.corelink.node.linux.Mount;
+import org.corelink.node.linux.ProcessTable;
+import org.corelink.shared.files.TimedReads;
 
 /** Finds disks that have turned read-only and mounts that are missing, by comparing with fstab and with earlier reads. Not thread-safe. */
 final class MountWatch {

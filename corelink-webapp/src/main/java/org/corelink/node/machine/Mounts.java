@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.corelink.files.TimedReads;
-import org.corelink.files.UnansweredException;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.Mount;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.Mount;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
+import org.corelink.shared.files.TimedReads;
+import org.corelink.shared.files.UnansweredException;
 
 /**
  * Local disks and network file systems. A call to a network file system can block for ever if its server is gone, so each file system has a

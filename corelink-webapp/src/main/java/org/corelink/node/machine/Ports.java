@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.linux.ProcFiles;
 import org.corelink.node.machine.MachineReading.Port;
 
 /**

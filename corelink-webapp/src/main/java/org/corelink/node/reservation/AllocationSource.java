@@ -2,7 +2,7 @@ package org.corelink.node.reservation;
 
 import java.io.IOException;
 import java.util.List;
-import org.corelink.gpu.Gpu;
+import org.corelink.node.gpu.Gpu;
 
 /** Finds the GPUs that a scheduler, such as Slurm, has allocated on this node. Used by one thread; may block. */
 public interface AllocationSource {

@@ -6,8 +6,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.corelink.gpu.Availability.Reason;
 import org.corelink.node.LegacyText;
+import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 

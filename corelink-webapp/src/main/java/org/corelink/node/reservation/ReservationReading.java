@@ -6,9 +6,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.Availability;
-import org.corelink.gpu.FreeGpu;
-import org.corelink.gpu.Gpu;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.FreeGpu;
+import org.corelink.node.gpu.Gpu;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,11 +18,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.files.ForeignFile;
-import org.corelink.gpu.DeviceNodes;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuInventory.MigPartition;
-import org.corelink.gpu.host.GpuVendor;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuInventory.MigPartition;
+import org.corelink.node.gpu.host.GpuVendor;
+import org.corelink.node.gpu.source.DeviceNodes;
+import org.corelink.shared.files.ForeignFile;
 
 /**
  * How Slurm counts the GPUs of a node. Since Slurm 21.08, the number of a GPU is its position in a list that follows from the file

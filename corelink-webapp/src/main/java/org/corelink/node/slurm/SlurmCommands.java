@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramResult;
-import org.corelink.exec.ProgramRunner;
-import org.corelink.linux.HostCounters;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.exec.ProgramRunner;
+import org.corelink.node.linux.HostCounters;
 import org.corelink.node.slurm.ScontrolOutput.NodeUsage;
 import org.corelink.shared.PrintableText;
 

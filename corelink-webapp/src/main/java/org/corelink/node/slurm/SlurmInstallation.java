@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.files.FileErrors;
-import org.corelink.files.ForeignFile;
-import org.corelink.files.TimedReads;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.RootProcesses;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.RootProcesses;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.ForeignFile;
+import org.corelink.shared.files.TimedReads;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,18 +12,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import org.corelink.exec.ProgramRunner;
-import org.corelink.files.FileErrors;
-import org.corelink.gpu.DeviceNodes;
-import org.corelink.gpu.Gpu;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcessTable;
-import org.corelink.linux.RootProcesses;
+import org.corelink.node.exec.ProgramRunner;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.source.DeviceNodes;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcessTable;
+import org.corelink.node.linux.RootProcesses;
 import org.corelink.node.reservation.AllocationSource;
 import org.corelink.node.reservation.Allocations;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.slurm.SlurmProcesses.LocalJob;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.FileErrors;
 import org.jspecify.annotations.Nullable;
 
 /**

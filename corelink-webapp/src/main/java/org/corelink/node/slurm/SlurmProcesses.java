@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.exec.ProcessAccount;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcFiles;
-import org.corelink.linux.ProcessTable;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcFiles;
+import org.corelink.node.linux.ProcessTable;
+import org.corelink.node.owner.ProcessAccount;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the jobs that have processes on this node. Jobs can't hide from this: it uses Slurm's cgroups and step daemons. */

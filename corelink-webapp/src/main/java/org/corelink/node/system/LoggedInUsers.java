@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.LoginRecord;
-import org.corelink.linux.LogindFiles;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.LoginRecord;
+import org.corelink.node.linux.LogindFiles;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 

@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcStat;
-import org.corelink.linux.ProcStatus;
 import org.corelink.node.NodeMetric;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcStat;
+import org.corelink.node.linux.ProcStatus;
 import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 

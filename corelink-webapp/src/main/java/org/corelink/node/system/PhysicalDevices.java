@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.linux.ProcFiles;
 import org.corelink.shared.Impure;
 
 /**

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import org.corelink.linux.CpuTimes;
-import org.corelink.linux.HostCounters;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.Uptime;
 import org.corelink.node.NodeMetric;
+import org.corelink.node.linux.CpuTimes;
+import org.corelink.node.linux.HostCounters;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.Uptime;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.corelink.files.TimedReads;
-import org.corelink.linux.HostCounters;
-import org.corelink.linux.HostCounters.DiskActivity;
-import org.corelink.linux.HostCounters.Transfers;
-import org.corelink.linux.ProcFiles;
 import org.corelink.node.NodeMetric;
+import org.corelink.node.linux.HostCounters;
+import org.corelink.node.linux.HostCounters.DiskActivity;
+import org.corelink.node.linux.HostCounters.Transfers;
+import org.corelink.node.linux.ProcFiles;
+import org.corelink.shared.files.TimedReads;
 import org.jspecify.annotations.Nullable;
 
 /** The network and disk throughput of this node, from the byte counters of its {@link PhysicalDevices}. Not thread-safe. */

@@ -1,8 +1,8 @@
 package org.corelink.node.wire;
 
 import java.util.List;
-import org.corelink.exec.Pods;
 import org.corelink.node.LegacyText;
+import org.corelink.node.owner.Pods;
 import org.corelink.node.usage.FailedProcess;
 import org.corelink.node.wire.WireField.Home;
 import org.corelink.node.wire.WireField.NodeField;

@@ -1,7 +1,7 @@
 package org.corelink.node.wire;
 
 import java.util.List;
-import org.corelink.exec.Pods;
+import org.corelink.node.owner.Pods;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,11 +8,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
-import org.corelink.files.FileErrors;
-import org.corelink.server.ServerConfig;
+import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.RegularFile;
 import org.corelink.shared.StartException;
-import org.corelink.tls.TrustedCa;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.tls.TrustedCa;
 
 /** The CA of this node's certificate, which changes when the node joins a cluster. One thread polls, any thread reads. */
 public final class CaWatch {

@@ -7,16 +7,16 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.corelink.files.FileErrors;
-import org.corelink.files.SettingsFile.SettingsException;
-import org.corelink.files.WatchedFile;
-import org.corelink.files.WatchedFile.Content;
-import org.corelink.files.WatchedFile.WhileInvalid;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.Mode;
-import org.corelink.server.ServerConfig;
+import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.StartException;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.SettingsFile.SettingsException;
+import org.corelink.shared.files.WatchedFile;
+import org.corelink.shared.files.WatchedFile.Content;
+import org.corelink.shared.files.WatchedFile.WhileInvalid;
 
 /**
  * The files with this node's mode, the cluster keys and the order. While one is missing or invalid, its previous content applies, so a

@@ -9,9 +9,9 @@ import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.gossip.Mode;
 import org.corelink.shared.RegularFile;
+import org.corelink.shared.files.SettingsFile.SettingsException;
 
 /**
  * The order to turn off unencrypted traffic on all nodes. It's stored in the data directory, because the container of

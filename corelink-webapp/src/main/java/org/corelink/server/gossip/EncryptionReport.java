@@ -9,14 +9,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
-import org.corelink.console.EncryptionStatus;
-import org.corelink.console.NodeEncryption;
-import org.corelink.console.NodeEncryption.State;
 import org.corelink.gossip.Format;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.RejectedSource;
 import org.corelink.node.NodeState;
+import org.corelink.ui.context.EncryptionStatus;
+import org.corelink.ui.context.NodeEncryption;
+import org.corelink.ui.context.NodeEncryption.State;
 
 /** Works out each node's encryption from what it publishes, and from the packets that this node rejects. */
 final class EncryptionReport {

@@ -9,15 +9,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.console.Encryption;
-import org.corelink.console.EncryptionStatus;
-import org.corelink.files.FileErrors;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.RejectedSource;
 import org.corelink.node.HostReading;
-import org.corelink.server.ServerConfig;
+import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.StartException;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.ui.context.Encryption;
+import org.corelink.ui.context.EncryptionStatus;
 
 /** Applies new keys and modes to the running server, and follows the order to turn off unencrypted traffic. */
 public final class EncryptionService implements Encryption {

@@ -8,16 +8,16 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.corelink.files.ErrorText;
-import org.corelink.files.FileErrors;
-import org.corelink.files.SecretFile;
-import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.gossip.Keyring;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.format.KeyringText;
-import org.corelink.server.ServerConfig;
+import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.RegularFile;
 import org.corelink.shared.StartException;
+import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.SecretFile;
+import org.corelink.shared.files.SettingsFile.SettingsException;
 
 /** The keys of a sealed cluster, kept in a file that all its nodes have. */
 public final class StoredKeyring {

@@ -6,11 +6,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.corelink.files.FileErrors;
-import org.corelink.files.SettingsFile.SettingsException;
 import org.corelink.gossip.Mode;
 import org.corelink.shared.RegularFile;
 import org.corelink.shared.StartException;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.SettingsFile.SettingsException;
 
 /**
  * The default gossip mode of this node, stored as a word in a file beside the cluster's keys. An option overrides it.

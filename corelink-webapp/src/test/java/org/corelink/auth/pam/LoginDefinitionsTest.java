@@ -2,7 +2,7 @@ package org.corelink.auth.pam;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.corelink.files.LongWords;
+import org.corelink.shared.files.LongWords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.junit.jupiter.api.Test;
 
 class PamCommandTest {

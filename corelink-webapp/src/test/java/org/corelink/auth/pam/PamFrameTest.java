@@ -18,7 +18,7 @@ import org.corelink.auth.pam.AccountCheck.UnixAccount;
 import org.corelink.auth.pam.PamFrame.EndRequest;
 import org.corelink.auth.pam.PamPrompt.Prompter;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

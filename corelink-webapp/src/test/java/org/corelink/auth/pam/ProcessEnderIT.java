@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.corelink.auth.pam.PamSupervisor.PamProcess;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.server.Shell;
 import org.corelink.server.TestAccount;
 import org.corelink.testing.NeedsRoot;

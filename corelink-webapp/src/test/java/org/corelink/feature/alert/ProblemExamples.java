@@ -7,25 +7,27 @@ import java.util.Map;
 import java.util.Set;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemKind;
 import org.corelink.feature.model.SampleModels;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
-import org.corelink.gpu.CudaObstacle;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuCondition;
-import org.corelink.gpu.GpuInventory;
-import org.corelink.gpu.GpuInventory.PowerLimits;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.gpu.GpuReading;
-import org.corelink.gpu.GpuSample;
-import org.corelink.gpu.PcieLink;
-import org.corelink.gpu.PcieLink.PcieLinks;
-import org.corelink.gpu.ThrottleReason;
 import org.corelink.node.Detail;
 import org.corelink.node.GossipReading;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.alert.AlertReading;
+import org.corelink.node.gpu.CudaObstacle;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuCondition;
+import org.corelink.node.gpu.GpuInventory;
+import org.corelink.node.gpu.GpuInventory.PowerLimits;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.gpu.GpuReading;
+import org.corelink.node.gpu.GpuSample;
+import org.corelink.node.gpu.PcieLink;
+import org.corelink.node.gpu.PcieLink.PcieLinks;
+import org.corelink.node.gpu.ThrottleReason;
 import org.corelink.node.machine.MachineReading;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
@@ -35,17 +37,15 @@ import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.machine.PreviousBoot.End;
 import org.corelink.node.system.SystemReading;
 import org.corelink.node.usage.ExitReason;
-import org.corelink.problem.Problem;
-import org.corelink.problem.ProblemKind;
 
 /** A node with each kind of problem. */
-final class ProblemExamples {
-    static final Instant BEGIN = Instant.parse("2026-12-20T12:00:00Z");
+public final class ProblemExamples {
+    public static final Instant BEGIN = Instant.parse("2026-12-20T12:00:00Z");
 
     /** Seconds until a node that is gone is so. */
-    static final int STEP = 10;
+    public static final int STEP = 10;
 
-    static final NodeView WELL = Views.telling(
+    public static final NodeView WELL = Views.telling(
             Views.node("ws7", 50, 50),
             HostReading.UNKNOWN.with(new SystemReading(Map.of(), "6.8.0", "boot-1", List.of())));
 
@@ -58,19 +58,19 @@ final class ProblemExamples {
                     new Detail.Outage(Detail.Outage.Symptom.NO_RESPONSE, null, null, null, false, null));
 
     /** The node before its problem. */
-    static final NodeView FIRST = with(gpu(1));
+    public static final NodeView FIRST = with(gpu(1));
 
     private ProblemExamples() {}
 
     /** A node with this problem, and the other nodes that it takes. */
-    static NodeView[] nodes(ProblemKind kind) {
+    public static NodeView[] nodes(ProblemKind kind) {
         return kind == ProblemKind.NAME_TAKEN
                 ? new NodeView[] {WELL, Views.named("ws7", Views.node("other", 1))}
                 : new NodeView[] {of(kind)};
     }
 
     /** A node with this problem. */
-    static NodeView of(ProblemKind kind) {
+    public static NodeView of(ProblemKind kind) {
         return switch (kind) {
             case DOWN -> gone(MemberState.DOWN);
             case STALE -> gone(MemberState.STALE);
@@ -138,7 +138,7 @@ final class ProblemExamples {
     }
 
     /** What a comparison of several nodes finds. */
-    static Map<NodeId, List<Problem>> compared(ProblemKind kind) {
+    public static Map<NodeId, List<Problem>> compared(ProblemKind kind) {
         Detail detail = COMPARED.get(kind);
         return detail == null ? Map.of() : Map.of(WELL.id(), List.of(new Problem(kind, 1, null, detail, WELL.name())));
     }
@@ -174,7 +174,7 @@ final class ProblemExamples {
     }
 
     /** The first of them has had no memory errors. */
-    static Gpu gpu(int index) {
+    public static Gpu gpu(int index) {
         return WELL.state().gpus().get(index).with(GpuMetric.UNCORRECTED_ERRORS, 0);
     }
 

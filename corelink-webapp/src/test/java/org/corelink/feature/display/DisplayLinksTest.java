@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.corelink.auth.AuditLog.AuditEvent;
+import org.corelink.auth.access.AuditLog.AuditEvent;
 import org.corelink.feature.display.DisplayLinks.RefusedDisplayException;
 import org.corelink.feature.display.DisplayLinks.Visit;
 import org.junit.jupiter.api.BeforeEach;

@@ -7,9 +7,9 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog;
-import org.corelink.history.EventLog.EventDetails;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog;
+import org.corelink.cluster.history.EventLog.EventDetails;
 import org.junit.jupiter.api.Test;
 
 class EventLineTest {

@@ -7,11 +7,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog;
+import org.corelink.cluster.history.EventLog.ClusterEvent;
+import org.corelink.cluster.history.EventLog.EventDetails;
 import org.corelink.gossip.NodeId;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog;
-import org.corelink.history.EventLog.ClusterEvent;
-import org.corelink.history.EventLog.EventDetails;
 import org.junit.jupiter.api.Test;
 
 class IncidentsTest {

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.corelink.cluster.Views;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog;
+import org.corelink.cluster.history.EventLog.EventDetails;
 import org.corelink.feature.event.EventsPage.KindChoice;
 import org.corelink.gossip.NodeId;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog;
-import org.corelink.history.EventLog.EventDetails;
 import org.corelink.node.Detail;
 import org.junit.jupiter.api.Test;
 

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.corelink.api.Snapshots;
-import org.corelink.history.EventKind;
-import org.corelink.history.EventLog;
-import org.corelink.history.EventLog.ClusterEvent;
-import org.corelink.history.EventLog.EventDetails;
+import org.corelink.cluster.history.EventKind;
+import org.corelink.cluster.history.EventLog;
+import org.corelink.cluster.history.EventLog.ClusterEvent;
+import org.corelink.cluster.history.EventLog.EventDetails;
+import org.corelink.ui.api.Snapshots;
 import org.junit.jupiter.api.Test;
 
 class NodeEventsPageTest {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Views;
-import org.corelink.console.Menu;
+import org.corelink.ui.context.Menu;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.corelink.feature.model.EngineApi.Answer;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuProcess;
-import org.corelink.gpu.GpuReading;
-import org.corelink.gpu.PcieLink;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.gpu.GpuReading;
+import org.corelink.node.gpu.PcieLink;
+import org.corelink.node.linux.RunningProcess;
 
 /** A node with the IP address 10.0.0.7, whose processes and responses a test sets. */
 final class FakeModelHost implements ModelHost {

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.corelink.feature.model.EngineApi.Answer;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuReading;
-import org.corelink.gpu.PcieLink;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuReading;
+import org.corelink.node.gpu.PcieLink;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

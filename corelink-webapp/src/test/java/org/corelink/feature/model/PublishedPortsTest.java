@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProcessContainer;
-import org.corelink.exec.ProgramResult;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.owner.ProcessContainer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -2,16 +2,16 @@ package org.corelink.feature.model;
 
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import java.util.List;
-import org.corelink.api.Route;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
-import org.corelink.history.readings.EnergyPrice;
+import org.corelink.cluster.history.metric.EnergyPrice;
 import org.corelink.node.usage.ServedModel;
 import org.corelink.node.usage.ServedModel.Access;
 import org.corelink.node.usage.ServedModel.Engine;
 import org.corelink.node.usage.ServedModel.Placement;
 import org.corelink.node.usage.ServedModel.Reach;
 import org.corelink.node.usage.ServedModel.Use;
+import org.corelink.ui.api.Route;
 
 /** A model of which everything is known, for tests of the API. */
 public final class SampleModels {

@@ -2,9 +2,9 @@ package org.corelink.feature.site;
 
 import java.net.URI;
 import java.util.List;
-import org.corelink.api.Route;
 import org.corelink.cluster.ClusterTotals;
 import org.corelink.feature.site.SiteStatus.Failure;
+import org.corelink.ui.api.Route;
 
 /** Two sites with all values, for tests of the API. */
 public final class SampleSites {

@@ -15,7 +15,7 @@ import org.corelink.server.TestAccount;
 import org.corelink.server.TestBrowser;
 import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
-import org.corelink.web.Axe;
+import org.corelink.ui.page.Axe;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

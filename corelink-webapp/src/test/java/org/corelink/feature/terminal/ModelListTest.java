@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.OptionalInt;
-import org.corelink.local.ClientTerminal;
 import org.corelink.shared.JsonObject;
+import org.corelink.ui.terminal.ClientTerminal;
 import org.junit.jupiter.api.Test;
 
 class ModelListTest {

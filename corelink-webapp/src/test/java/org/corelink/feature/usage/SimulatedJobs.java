@@ -11,19 +11,20 @@ import java.util.TreeSet;
 import java.util.stream.LongStream;
 
 /** Programs on the GPUs of a host, to the second. */
-record SimulatedJobs(List<Job> jobs) {
+public record SimulatedJobs(List<Job> jobs) {
     private static final long MINUTE = 60;
     private static final long HOUR = 3_600;
 
     /** A program of a user on a GPU from a second to another. */
-    record Job(int gpu, String user, long begin, long end) {
-        boolean runsAt(long second) {
+    public record Job(int gpu, String user, long begin, long end) {
+        public boolean runsAt(long second) {
             return begin <= second && second < end;
         }
     }
 
     /** Random jobs, which the host ends when it is switched off. */
-    static SimulatedJobs random(SplittableRandom random, int gpus, List<String> users, long end, List<Pause> off) {
+    public static SimulatedJobs random(
+            SplittableRandom random, int gpus, List<String> users, long end, List<Pause> off) {
         List<Job> jobs = new ArrayList<>();
         for (int gpu = 0; gpu < gpus; gpu++) {
             long time = random.nextLong(4 * HOUR);
@@ -53,14 +54,14 @@ record SimulatedJobs(List<Job> jobs) {
     }
 
     /** A time in which something is off. */
-    record Pause(long begin, long end) {
-        boolean isAt(long second) {
+    public record Pause(long begin, long end) {
+        public boolean isAt(long second) {
             return begin <= second && second < end;
         }
     }
 
     /** When the next job starts or ends. */
-    long nextChange(long second) {
+    public long nextChange(long second) {
         return jobs.stream()
                 .flatMapToLong(job -> LongStream.of(job.begin, job.end))
                 .filter(time -> time > second)
@@ -69,7 +70,7 @@ record SimulatedJobs(List<Job> jobs) {
     }
 
     /** The true hours of each user until a second: users of the same GPU share its time. */
-    void addHours(Map<String, Double> hours, long until) {
+    public void addHours(Map<String, Double> hours, long until) {
         Map<Integer, Set<Long>> changes = new TreeMap<>();
         for (Job job : jobs) {
             Set<Long> times = changes.computeIfAbsent(job.gpu, _ -> new TreeSet<>());

@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.gpu.FakeNode;
+import org.corelink.node.gpu.FakeNode;
 import org.corelink.server.MadeUpAccounts;
 import org.corelink.server.Neighbour;
 import org.corelink.server.TestAccount;

@@ -7,7 +7,7 @@ import static org.corelink.testing.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import org.corelink.gpu.FakeNode;
+import org.corelink.node.gpu.FakeNode;
 import org.corelink.server.Keyboard;
 import org.corelink.server.SharedConsole;
 import org.corelink.server.SharedUser;

@@ -9,7 +9,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
-import org.corelink.simulation.SimulatedRun;
+import org.corelink.cluster.simulation.SimulatedRun;
 import org.junit.jupiter.api.Test;
 
 class EarlierJobsTest {

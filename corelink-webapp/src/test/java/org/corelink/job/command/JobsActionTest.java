@@ -13,12 +13,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.corelink.auth.Role;
+import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
-import org.corelink.feature.terminal.TerminalSyntax;
 import org.corelink.job.Exit;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
@@ -27,9 +26,10 @@ import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.cluster.JobTracker;
-import org.corelink.local.Caller;
-import org.corelink.local.ClientTerminal;
-import org.corelink.local.CommandArguments;
+import org.corelink.ui.table.TerminalSyntax;
+import org.corelink.ui.terminal.Caller;
+import org.corelink.ui.terminal.ClientTerminal;
+import org.corelink.ui.terminal.CommandArguments;
 import org.junit.jupiter.api.Test;
 
 class JobsActionTest {

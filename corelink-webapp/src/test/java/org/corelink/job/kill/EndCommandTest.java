@@ -2,8 +2,8 @@ package org.corelink.job.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.corelink.exec.ProcessUser.Evidence;
-import org.corelink.web.ProcessLine;
+import org.corelink.node.owner.ProcessUser.Evidence;
+import org.corelink.ui.page.node.ProcessLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

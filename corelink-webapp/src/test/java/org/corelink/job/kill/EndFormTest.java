@@ -2,10 +2,10 @@ package org.corelink.job.kill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.corelink.exec.ProcessUser.Evidence;
 import org.corelink.job.kill.KillRule.Verdict;
-import org.corelink.linux.RunningProcess;
-import org.corelink.web.ProcessLine;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.owner.ProcessUser.Evidence;
+import org.corelink.ui.page.node.ProcessLine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

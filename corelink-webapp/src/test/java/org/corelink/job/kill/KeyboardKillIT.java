@@ -3,7 +3,7 @@ package org.corelink.job.kill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import org.corelink.gpu.FakeNode;
+import org.corelink.node.gpu.FakeNode;
 import org.corelink.server.Keyboard;
 import org.corelink.server.TestAccount;
 import org.corelink.server.TestBrowser;

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.corelink.linux.LinuxProcess;
+import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.usage.JobLoad;
 
 /**

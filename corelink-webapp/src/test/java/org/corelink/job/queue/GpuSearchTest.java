@@ -6,8 +6,8 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.PeopleTest;
 import org.corelink.cluster.Views;
-import org.corelink.search.Query;
-import org.corelink.search.Query.QueryResult;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.Query.QueryResult;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

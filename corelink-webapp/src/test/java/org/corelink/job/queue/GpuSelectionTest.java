@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.corelink.gpu.Gpu;
-import org.corelink.gpu.GpuMetric;
-import org.corelink.gpu.GpuProcess;
-import org.corelink.gpu.GpuReading;
-import org.corelink.gpu.GpuTopology;
-import org.corelink.gpu.GpuTopology.Path;
-import org.corelink.gpu.PcieLink;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.gpu.GpuReading;
+import org.corelink.node.gpu.GpuTopology;
+import org.corelink.node.gpu.GpuTopology.Path;
+import org.corelink.node.gpu.PcieLink;
 import org.junit.jupiter.api.Test;
 
 class GpuSelectionTest {

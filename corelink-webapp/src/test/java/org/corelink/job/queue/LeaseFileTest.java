@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.corelink.linux.RunningProcess;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

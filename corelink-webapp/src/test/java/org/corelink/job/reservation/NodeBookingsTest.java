@@ -13,9 +13,9 @@ import org.corelink.job.queue.GpuRequest;
 import org.corelink.job.queue.QueueReading;
 import org.corelink.job.queue.QueueReading.Group;
 import org.corelink.job.reservation.NodeBookings.Queued;
-import org.corelink.linux.RunningProcess;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
+import org.corelink.node.linux.RunningProcess;
 import org.junit.jupiter.api.Test;
 
 class NodeBookingsTest {

@@ -8,7 +8,7 @@ import java.net.http.HttpResponse;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.gpu.FakeNode;
+import org.corelink.node.gpu.FakeNode;
 import org.corelink.server.ConsoleClient;
 import org.corelink.server.SharedConsole;
 import org.corelink.server.SharedUser;

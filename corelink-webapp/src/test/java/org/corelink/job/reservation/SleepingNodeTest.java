@@ -6,12 +6,12 @@ import java.util.List;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
+import org.corelink.cluster.search.Query;
+import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.gossip.MemberState;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.node.machine.WakeReading;
 import org.corelink.node.system.SystemReading;
-import org.corelink.search.Query;
-import org.corelink.search.Query.QueryResult;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

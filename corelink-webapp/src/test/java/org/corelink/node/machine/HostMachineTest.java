@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import org.corelink.linux.Mount;
+import org.corelink.node.linux.Mount;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.machine.MachineReading.HangingMount;
 import org.corelink.node.machine.MachineReading.Port;

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.corelink.exec.Command;
-import org.corelink.exec.ProgramResult;
-import org.corelink.exec.ProgramRunner;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.exec.ProgramRunner;
 
 /** Responds like scontrol, sinfo and squeue on a node named vm. */
 final class FakeController implements ProgramRunner {

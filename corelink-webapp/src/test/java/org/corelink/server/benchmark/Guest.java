@@ -5,8 +5,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.corelink.gpu.FakeNode;
-import org.corelink.gpu.nvml.FakeNvml;
+import org.corelink.node.gpu.FakeNode;
+import org.corelink.node.gpu.nvml.FakeNvml;
 import org.corelink.testing.FreePorts;
 
 /** A running program whose cost for its host is measured: a console, or another program to compare with. */

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.corelink.linux.LinuxProcess;
-import org.corelink.linux.ProcFiles;
+import org.corelink.node.linux.LinuxProcess;
+import org.corelink.node.linux.ProcFiles;
 
 /** The facts of Linux about a process. */
 record ProcStat(long pid) {

@@ -5,8 +5,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.corelink.search.fit.KvCache;
-import org.corelink.search.fit.Source;
+import org.corelink.cluster.fit.KvCache;
+import org.corelink.cluster.fit.Source;
 
 /** Adds up the KV cache of a model, layer by layer. All sizes are given in values, not bytes. */
 final class CacheLayers {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.corelink.search.fit.KvCache;
-import org.corelink.search.fit.Source;
+import org.corelink.cluster.fit.KvCache;
+import org.corelink.cluster.fit.Source;
 
 /** The KV cache of the model in a Hugging Face {@code config.json} or a Mistral {@code params.json}. */
 final class ConfigCache {

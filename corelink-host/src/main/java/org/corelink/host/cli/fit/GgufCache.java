@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.corelink.search.fit.KvCache;
-import org.corelink.search.fit.Source;
+import org.corelink.cluster.fit.KvCache;
+import org.corelink.cluster.fit.Source;
 
 /** The KV cache that llama.cpp allocates for the model in a GGUF header. */
 final class GgufCache {

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.corelink.files.ErrorText;
-import org.corelink.search.fit.ModelName;
-import org.corelink.search.fit.ModelSize;
+import org.corelink.cluster.fit.ModelName;
+import org.corelink.cluster.fit.ModelSize;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ErrorText;
 
 /** The models that Ollama and Hugging Face's libraries have downloaded to this node, by name. */
 @Impure

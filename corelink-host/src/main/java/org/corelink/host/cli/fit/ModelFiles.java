@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.corelink.files.ForeignFile;
-import org.corelink.search.fit.ModelSize;
+import org.corelink.cluster.fit.ModelSize;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ForeignFile;
 
 /** Finds the one model that a path stands for: a file, one of its shards, a directory, a Hugging Face cache entry or an Ollama manifest. */
 @Impure

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.corelink.files.ForeignFile;
+import org.corelink.cluster.fit.ContextLength;
+import org.corelink.cluster.fit.ModelSize;
+import org.corelink.cluster.fit.Source;
 import org.corelink.host.cli.fit.WeightSets.WeightSet;
-import org.corelink.search.fit.ContextLength;
-import org.corelink.search.fit.ModelSize;
-import org.corelink.search.fit.Source;
 import org.corelink.shared.Impure;
+import org.corelink.shared.files.ForeignFile;
 
 /** A directory with Ollama's models: {@code manifests/HOST/NAMESPACE/MODEL/TAG} lists files in {@code blobs}. */
 @Impure

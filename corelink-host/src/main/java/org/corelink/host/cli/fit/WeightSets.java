@@ -18,9 +18,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.corelink.files.ForeignFile;
 import org.corelink.shared.Impure;
 import org.corelink.shared.RegularFile;
+import org.corelink.shared.files.ForeignFile;
 
 /** Sorts the files of one directory into models. A directory often has the same weights in several formats or precisions. */
 @Impure

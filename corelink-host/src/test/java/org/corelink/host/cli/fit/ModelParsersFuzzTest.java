@@ -11,8 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.corelink.cluster.fit.KvCache;
 import org.corelink.host.real.TinyGguf;
-import org.corelink.search.fit.KvCache;
 import org.corelink.testing.Seeds;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,0 @@
-/** Administration: commands for text, pages and the status report, in the style of the Tomcat manager. */
-@NullMarked
-package org.corelink.admin;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * The interfaces for programs: cluster as JSON and CSV, events, metrics. {@link org.corelink.api.Api} maps a request to
- * a response and is pure; the servlets connect it to the container.
- */
-@NullMarked
-package org.corelink.api;
-
-import org.jspecify.annotations.NullMarked;

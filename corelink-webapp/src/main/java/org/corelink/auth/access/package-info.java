@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.auth.access;
+
+import org.jspecify.annotations.NullMarked;

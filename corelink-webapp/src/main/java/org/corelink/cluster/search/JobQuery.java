@@ -1,0 +1,51 @@
+package org.corelink.cluster.search;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.corelink.cluster.ClusterView;
+import org.jspecify.annotations.Nullable;
+
+/** A search for jobs. It has the grammar of a {@link Query}. Invalid text gives an {@link IllegalArgumentException} with a message for people. */
+public final class JobQuery {
+
+    private final List<List<Predicate<SearchedJob>>> alternatives;
+    private final JobQueryReader.Findings findings = new JobQueryReader.Findings();
+
+    private JobQuery(String text, @Nullable Set<String> labels, @Nullable String user) {
+        try {
+            alternatives = new JobQueryReader(QueryGrammar.withinLimit(text), labels, user, findings).alternatives();
+        } catch (QueryException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** Reads a search for a cluster. {@code mine} stands for the user, who is null for an API token. */
+    public static JobQuery parse(String text, ClusterView view, @Nullable String user) {
+        return new JobQuery(text, text.isBlank() ? Set.of() : LabelQuery.keys(view), user);
+    }
+
+    /** Refuses only what is invalid in every cluster. */
+    public static JobQuery parse(String text) {
+        return new JobQuery(text, null, null);
+    }
+
+    /** As {@link Query#conversions}. */
+    public List<String> conversions() {
+        return List.copyOf(findings.conversions);
+    }
+
+    /** Advice, without final periods, for each word that means something else for GPUs, such as {@code hot}, and is in no job's name. */
+    public List<String> hints(List<? extends SearchedJob> jobs) {
+        return findings.hints.entrySet().stream()
+                .filter(hint -> jobs.stream().noneMatch(JobQueryReader.text(hint.getKey())))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    public boolean matches(SearchedJob job) {
+        return alternatives.isEmpty()
+                || alternatives.stream().anyMatch(terms -> terms.stream().allMatch(term -> term.test(job)));
+    }
+}

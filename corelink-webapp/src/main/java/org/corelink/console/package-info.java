@@ -1,5 +1,0 @@
-/** The running parts of the console, which pages, the API, the manager and the features share. */
-@NullMarked
-package org.corelink.console;
-
-import org.jspecify.annotations.NullMarked;

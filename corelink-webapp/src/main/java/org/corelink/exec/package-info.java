@@ -1,8 +1,0 @@
-/**
- * Runs external programs: each with a time limit, with bounded output, and without a shell. Finds the users of processes
- * and containers.
- */
-@NullMarked
-package org.corelink.exec;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.feature.alert.notify;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.feature.alert.owner;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds nodes and cards that differ from their equals. */
-@NullMarked
-package org.corelink.feature.difference;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The manager: its pages, and the commands that administer a console. */
-@NullMarked
-package org.corelink.feature.manager;
-
-import org.jspecify.annotations.NullMarked;

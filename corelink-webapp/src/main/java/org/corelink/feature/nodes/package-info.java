@@ -1,5 +1,0 @@
-/** Admin &rsaquo; Nodes: turns on encryption, invites nodes, and lists them. */
-@NullMarked
-package org.corelink.feature.nodes;
-
-import org.jspecify.annotations.NullMarked;

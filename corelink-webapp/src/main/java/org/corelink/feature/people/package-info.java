@@ -1,5 +1,0 @@
-/** The people who have signed in, with their roles and sessions. */
-@NullMarked
-package org.corelink.feature.people;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Wakes nodes that are off, and finds out when a node was last used. */
-@NullMarked
-package org.corelink.feature.sleep;
-
-import org.jspecify.annotations.NullMarked;

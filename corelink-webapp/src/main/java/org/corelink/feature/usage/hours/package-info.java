@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.feature.usage.hours;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.feature.usage.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** GPUs of AMD as the kernel's driver amdgpu shows them in {@code /sys}. */
-@NullMarked
-package org.corelink.gpu.amd;
-
-import org.jspecify.annotations.NullMarked;

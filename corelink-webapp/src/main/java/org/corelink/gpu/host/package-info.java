@@ -1,5 +1,0 @@
-/** The GPUs of this host, of all vendors. */
-@NullMarked
-package org.corelink.gpu.host;
-
-import org.jspecify.annotations.NullMarked;

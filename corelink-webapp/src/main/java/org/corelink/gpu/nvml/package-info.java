@@ -1,5 +1,0 @@
-/** GPUs from the driver's library NVML, called through the foreign-function API. */
-@NullMarked
-package org.corelink.gpu.nvml;
-
-import org.jspecify.annotations.NullMarked;

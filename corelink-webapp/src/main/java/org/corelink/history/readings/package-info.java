@@ -1,5 +1,0 @@
-/** The readings of a month by minutes and of a year by hours, on disk. */
-@NullMarked
-package org.corelink.history.readings;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Reads processes, cgroups, mounts, login sessions and host counters, with one parser per kernel file. What can't be read is unknown: an
- * empty {@code Optional}, NaN or an exception, but never zero.
- */
-@NullMarked
-package org.corelink.linux;
-
-import org.jspecify.annotations.NullMarked;

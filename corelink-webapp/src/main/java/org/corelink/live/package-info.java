@@ -1,5 +1,0 @@
-/** Live updates of open pages: timing, message and channel. */
-@NullMarked
-package org.corelink.live;
-
-import org.jspecify.annotations.NullMarked;

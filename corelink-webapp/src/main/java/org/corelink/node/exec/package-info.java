@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.node.exec;
+
+import org.jspecify.annotations.NullMarked;

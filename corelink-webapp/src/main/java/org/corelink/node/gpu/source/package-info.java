@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.node.gpu.source;
+
+import org.jspecify.annotations.NullMarked;

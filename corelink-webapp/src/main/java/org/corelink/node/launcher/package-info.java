@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.node.launcher;
+
+import org.jspecify.annotations.NullMarked;

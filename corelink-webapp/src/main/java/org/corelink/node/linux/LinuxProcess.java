@@ -1,0 +1,226 @@
+package org.corelink.node.linux;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A process or thread, as its directory in {@code /proc} describes it. Each call reads the kernel's files again, and the process can exit
+ * at any time. {@link RunningProcess} is its identity, which tells it from a later process with the same ID.
+ */
+public record LinuxProcess(Path directory) {
+    public static final Path PROC = Path.of("/proc");
+
+    /** Reused IDs could form a cycle. */
+    private static final int MAX_ANCESTORS = 100;
+
+    private static final int MAX_THREADS = 1_024;
+
+    /** Bytes that a process and its exited children have transferred through any file or pipe, and to and from storage. NaN is unknown. */
+    public record Io(double anyBytes, double readBytes, double writtenBytes) {}
+
+    public static LinuxProcess of(long pid) {
+        return of(PROC, pid);
+    }
+
+    public static LinuxProcess of(Path proc, long pid) {
+        return new LinuxProcess(proc.resolve(Long.toString(pid)));
+    }
+
+    /** This process, which has no {@link #pid} here. */
+    public static LinuxProcess self(Path proc) {
+        return new LinuxProcess(proc.resolve("self"));
+    }
+
+    public static LinuxProcess self() {
+        return self(PROC);
+    }
+
+    public long pid() {
+        return Long.parseLong(String.valueOf(directory.getFileName()));
+    }
+
+    public Path proc() {
+        return directory.resolveSibling("");
+    }
+
+    public boolean exists() {
+        return Files.exists(directory);
+    }
+
+    public Optional<ProcStat> stat() {
+        return ProcStat.parse(KernelText.readShort(directory.resolve("stat")));
+    }
+
+    public ProcStatus status() {
+        return new ProcStatus(ProcFiles.beginning(directory.resolve("status")));
+    }
+
+    public OptionalLong uid() {
+        try {
+            return OptionalLong.of(RunningProcess.ownerOf(directory));
+        } catch (IOException e) {
+            // It has exited.
+            return OptionalLong.empty();
+        }
+    }
+
+    public boolean hasUid(long uid) {
+        return uid().equals(OptionalLong.of(uid));
+    }
+
+    /** The user who logged in and started it. */
+    public OptionalLong loginUid() {
+        double uid = KernelText.field(KernelText.readShort(directory.resolve("loginuid")), 0);
+        return Double.isNaN(uid) ? OptionalLong.empty() : OptionalLong.of((long) uid);
+    }
+
+    /** Its identity, also while it is a zombie. */
+    public Optional<RunningProcess> identity() {
+        return stat().flatMap(this::identity);
+    }
+
+    Optional<RunningProcess> identity(ProcStat stat) {
+        return uid().stream()
+                .mapToObj(uid -> new RunningProcess(pid(), uid, stat.start()))
+                .findFirst();
+    }
+
+    /** The kernel's name for it, of up to 15 bytes; empty if unknown. Unlike its arguments, this never blocks. */
+    public String name() {
+        String line = KernelText.readShort(directory.resolve("comm"));
+        return line.endsWith("\n") ? line.substring(0, line.length() - 1) : line;
+    }
+
+    /** Its command line, starting with the program; empty if unknown. */
+    public List<String> arguments() {
+        return split(ProcFiles.read(directory.resolve("cmdline")));
+    }
+
+    /** The same, but only empty if it has exited. */
+    public List<String> argumentsOrThrow() throws IOException {
+        return split(ProcFiles.readUnlessGone(directory.resolve("cmdline")));
+    }
+
+    /** The variables that it was started with; empty if unknown. */
+    public Map<String, String> environment() {
+        return variables(ProcFiles.read(directory.resolve("environ")));
+    }
+
+    /** The same, but only empty if it has none or has exited. */
+    public Map<String, String> environmentOrThrow() throws IOException {
+        return variables(ProcFiles.readUnlessGone(directory.resolve("environ")));
+    }
+
+    private static List<String> split(String text) {
+        return text.isEmpty()
+                ? List.of()
+                : List.of(text.substring(0, text.length() - (text.endsWith("\0") ? 1 : 0))
+                        .split("\0", -1));
+    }
+
+    private static Map<String, String> variables(String text) {
+        return split(text).stream()
+                .map(entry -> entry.split("=", 2))
+                .filter(parts -> parts.length == 2)
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1], (first, _) -> first));
+    }
+
+    /** Its program file. Empty without permission, after an upgrade has deleted the file, or if the path leads to another file here. */
+    public Optional<Path> executable() {
+        Path link = directory.resolve("exe");
+        return ProcFiles.target(link).filter(target -> isSameFile(link, target));
+    }
+
+    private static boolean isSameFile(Path first, Path second) {
+        try {
+            return Files.isSameFile(first, second);
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Empty without permission. */
+    public Optional<Path> workingDirectory() {
+        return ProcFiles.target(directory.resolve("cwd"));
+    }
+
+    /** A path as this process sees it, also in a container. */
+    public Path resolve(String file) {
+        return directory.resolve(file.startsWith("/") ? "root" + file : "cwd/" + file);
+    }
+
+    public Optional<LinuxProcess> parent() {
+        return stat().filter(stat -> stat.parent() > 0).map(stat -> of(proc(), stat.parent()));
+    }
+
+    /** This process, its parent, and so on. */
+    public Stream<LinuxProcess> withAncestors() {
+        return Stream.iterate(Optional.of(this), Optional::isPresent, each -> each.flatMap(LinuxProcess::parent))
+                .limit(MAX_ANCESTORS)
+                .flatMap(Optional::stream);
+    }
+
+    /** The children of all its threads. */
+    public List<LinuxProcess> children() {
+        return threads().stream()
+                .flatMap(thread ->
+                        KernelText.words(ProcFiles.read(thread.directory.resolve("children"))
+                                        .strip())
+                                .stream())
+                .map(pid -> new LinuxProcess(directory.resolveSibling(pid)))
+                .toList();
+    }
+
+    /** Its first 1,024 threads; empty if unknown. */
+    public List<LinuxProcess> threads() {
+        return ProcFiles.list(directory.resolve("task"), "*").stream()
+                .limit(MAX_THREADS)
+                .map(LinuxProcess::new)
+                .toList();
+    }
+
+    /** The files, sockets and devices that it has open; empty if unknown. */
+    public Stream<Path> openFiles() {
+        return ProcFiles.list(directory.resolve("fd"), "*").stream().flatMap(link -> ProcFiles.target(link).stream());
+    }
+
+    public Cgroups cgroups() {
+        return Cgroups.parse(ProcFiles.read(directory.resolve("cgroup")));
+    }
+
+    /** The mounts that it sees; empty if unknown. */
+    public List<Mount> mounts() {
+        return Mount.parse(ProcFiles.read(directory.resolve("mountinfo")));
+    }
+
+    public Optional<Io> io() {
+        return Optional.of(KernelText.readShort(directory.resolve("io")))
+                .filter(text -> !text.isEmpty())
+                .map(text -> new Io(
+                        KernelText.value(text, "rchar:") + KernelText.value(text, "wchar:"),
+                        KernelText.value(text, "read_bytes:"),
+                        KernelText.value(text, "write_bytes:")));
+    }
+
+    /** The kernel function in which its main thread sleeps; empty if unknown. */
+    public String waitChannel() {
+        return KernelText.readShort(directory.resolve("wchan"));
+    }
+
+    /** Its proportional set size divided by its resident size; NaN if unknown. This takes about 20 ms per gigabyte. */
+    public double proportionalShare() {
+        String rollup = ProcFiles.beginning(directory.resolve("smaps_rollup"));
+        return Math.min(1, KernelText.value(rollup, "Pss:") / KernelText.value(rollup, "Rss:"));
+    }
+
+    public ProcessNetwork network() {
+        return new ProcessNetwork(this);
+    }
+}

@@ -1,0 +1,93 @@
+package org.corelink.node.linux;
+
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The file {@code /proc/PID/stat} (proc_pid_stat(5)). Times are in ticks.
+ *
+ * @param state of its main thread
+ * @param terminal device number of the controlling terminal; 0 for none
+ * @param ticks CPU time of all its threads
+ * @param systemTicks the part of it in the kernel
+ * @param childTicks CPU time of the children that it has waited for
+ * @param majorFaults including those of these children
+ * @param start uptime when it started
+ * @param exitStatus of a zombie. Other users read 0, so only another value is present
+ */
+public record ProcStat(
+        long pid,
+        String name,
+        char state,
+        long parent,
+        int terminal,
+        long ticks,
+        long systemTicks,
+        long childTicks,
+        long majorFaults,
+        int threads,
+        long start,
+        long residentPages,
+        OptionalInt exitStatus) {
+    /** {@code USER_HZ}, the same on all architectures. */
+    public static final double TICKS_PER_SECOND = 100;
+
+    // Positions after the name, counted from the state.
+    private static final int PARENT = 1;
+    private static final int TERMINAL = 4;
+    private static final int MAJOR_FAULTS = 9;
+    private static final int USER_TIME = 11;
+    private static final int THREADS = 17;
+    private static final int START = 19;
+    private static final int RESIDENT = 21;
+    private static final int EXIT_STATUS = 49;
+
+    /** Empty if the text is cut off or has another form. */
+    static Optional<ProcStat> parse(String text) {
+        // The name can contain spaces and parentheses.
+        int nameStart = text.indexOf('(');
+        int nameEnd = text.lastIndexOf(')');
+        String[] fields = text.substring(nameEnd + 1).strip().split(" ", -1);
+        if (nameStart < 0 || nameEnd < nameStart || fields.length <= RESIDENT) {
+            return Optional.empty();
+        }
+        try {
+            int exitStatus = fields.length > EXIT_STATUS ? Integer.parseInt(fields[EXIT_STATUS]) : 0;
+            return Optional.of(new ProcStat(
+                    Long.parseLong(text.substring(0, nameStart).strip()),
+                    text.substring(nameStart + 1, nameEnd),
+                    fields[0].charAt(0),
+                    Long.parseLong(fields[PARENT]),
+                    (int) Long.parseLong(fields[TERMINAL]),
+                    pair(fields, USER_TIME),
+                    Long.parseLong(fields[USER_TIME + 1]),
+                    pair(fields, USER_TIME + 2),
+                    pair(fields, MAJOR_FAULTS),
+                    Integer.parseInt(fields[THREADS]),
+                    Long.parseLong(fields[START]),
+                    Long.parseLong(fields[RESIDENT]),
+                    exitStatus == 0 ? OptionalInt.empty() : OptionalInt.of(exitStatus)));
+        } catch (NumberFormatException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static long pair(String[] fields, int first) {
+        return Long.parseLong(fields[first]) + Long.parseLong(fields[first + 1]);
+    }
+
+    /** Whether its main thread has exited. */
+    public boolean isZombie() {
+        return state == 'Z' || state == 'X' || state == 'x';
+    }
+
+    /** Whether a signal has suspended it, as Ctrl-Z does. */
+    public boolean isStopped() {
+        return state == 'T';
+    }
+
+    /** Whether its main thread is in an uninterruptible sleep. */
+    public boolean isBlocked() {
+        return state == 'D';
+    }
+}

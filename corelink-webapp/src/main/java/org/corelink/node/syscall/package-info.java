@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.node.syscall;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The table of problems, and since when each of them exists. */
-@NullMarked
-package org.corelink.problem;
-
-import org.jspecify.annotations.NullMarked;

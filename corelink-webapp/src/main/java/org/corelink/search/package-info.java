@@ -1,5 +1,0 @@
-/** The search language, and which rows and columns a user has chosen. */
-@NullMarked
-package org.corelink.search;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.server.config;
+
+import org.jspecify.annotations.NullMarked;

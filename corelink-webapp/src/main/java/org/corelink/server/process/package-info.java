@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.server.process;
+
+import org.jspecify.annotations.NullMarked;

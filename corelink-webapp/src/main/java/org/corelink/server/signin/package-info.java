@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.server.signin;
+
+import org.jspecify.annotations.NullMarked;

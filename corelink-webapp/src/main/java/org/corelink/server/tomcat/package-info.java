@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.server.tomcat;
+
+import org.jspecify.annotations.NullMarked;

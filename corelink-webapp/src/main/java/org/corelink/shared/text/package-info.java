@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.shared.text;
+
+import org.jspecify.annotations.NullMarked;

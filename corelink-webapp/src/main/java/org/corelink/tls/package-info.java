@@ -1,5 +1,0 @@
-/** Certificates and authorities that this host trusts or presents. */
-@NullMarked
-package org.corelink.tls;
-
-import org.jspecify.annotations.NullMarked;

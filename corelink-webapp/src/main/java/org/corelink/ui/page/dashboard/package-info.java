@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.ui.page.dashboard;
+
+import org.jspecify.annotations.NullMarked;

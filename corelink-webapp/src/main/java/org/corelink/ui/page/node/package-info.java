@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.ui.page.node;
+
+import org.jspecify.annotations.NullMarked;

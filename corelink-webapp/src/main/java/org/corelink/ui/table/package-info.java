@@ -1,0 +1,4 @@
+@NullMarked
+package org.corelink.ui.table;
+
+import org.jspecify.annotations.NullMarked;

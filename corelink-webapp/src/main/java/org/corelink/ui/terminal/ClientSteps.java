@@ -1,0 +1,117 @@
+package org.corelink.ui.terminal;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.corelink.cluster.NodeView;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.shared.PrintableText;
+
+/**
+ * What {@code lib/steps} does in the caller's process, because the server must not: it reads logs, sends signals and calls SSH. The reply
+ * has a line for each step, whose fields are separated by the character US.
+ */
+public final class ClientSteps {
+    /** Makes {@link #again} tell the command when it was first called, in milliseconds since 1970. */
+    public static final CommandSyntax.Option SINCE = CommandSyntax.Option.value("--waiting-since", "TIME", "");
+
+    private static final Duration MIN_DELAY = Duration.ofMillis(200);
+    private static final Duration MAX_DELAY = Duration.ofSeconds(5);
+
+    /** A longer wait is checked less often, and ends at most a tenth late. */
+    private static final int DELAY_DIVISOR = 10;
+
+    private final StringBuilder text = new StringBuilder();
+
+    private ClientSteps add(String step, Stream<?> fields) {
+        text.append(step);
+        fields.forEach(field -> text.append('\u001f').append(field.toString().replaceAll("[\\x00\\n\\x1f]", "?")));
+        text.append('\n');
+        return this;
+    }
+
+    /** Users' text must already be printable. */
+    public ClientSteps print(List<String> lines) {
+        lines.forEach(line -> add("print", Stream.of(line)));
+        return this;
+    }
+
+    public ClientSteps warn(String message) {
+        return add("warn", Stream.of(PrintableText.clean(message, LocalConnection.MAX_FIELD_BYTES)));
+    }
+
+    /** The first code that isn't 0 becomes the exit code. */
+    public ClientSteps exitCode(int code) {
+        return add("code", Stream.of(code));
+    }
+
+    /** Goes on only if the user agrees. */
+    public ClientSteps confirm(String question) {
+        return add("confirm", Stream.of(question));
+    }
+
+    public ClientSteps signal(List<RunningProcess> processes, boolean isForced) {
+        return processes.isEmpty()
+                ? this
+                : add(
+                        "signal",
+                        Stream.concat(
+                                Stream.of(isForced ? "KILL" : "TERM"),
+                                processes.stream().map(RunningProcess::pid)));
+    }
+
+    /**
+     * Prints a file.
+     *
+     * @param lines as {@code tail -n} takes it
+     * @param writer the file is followed until this process exits
+     */
+    public ClientSteps log(String file, String lines, Optional<RunningProcess> writer) {
+        return add("log", Stream.concat(Stream.of(file, lines), writer.stream().map(RunningProcess::pid)));
+    }
+
+    /** Runs a command of {@code corelink} on another node. */
+    public ClientSteps forward(NodeView node, String verb, List<String> arguments) throws CommandException {
+        return add(
+                "ssh",
+                Stream.concat(
+                        Stream.of(
+                                SshTarget.require(node), SshTarget.address(node), verb, CommandSyntax.FORWARDED.name()),
+                        arguments.stream()));
+    }
+
+    /** Replaces the output of the last {@link #forward} if that couldn't start its command. */
+    public ClientSteps orPrint(List<String> lines) {
+        lines.forEach(line -> add("fallback", Stream.of(line)));
+        return this;
+    }
+
+    /** Ends with a call of the same command with these arguments. */
+    public ClientSteps next(List<String> arguments) {
+        return add("again", Stream.concat(Stream.of("0"), arguments.stream()));
+    }
+
+    /** The same after a pause, for a command that has been waiting since that time. */
+    public ClientSteps again(Instant since, Instant now, List<String> arguments) {
+        long millis = Math.clamp(
+                Duration.between(since, now).toMillis() / DELAY_DIVISOR, MIN_DELAY.toMillis(), MAX_DELAY.toMillis());
+        return add(
+                "again",
+                Stream.concat(
+                        Stream.of(millis / 1_000.0, SINCE.name() + "=" + since.toEpochMilli()), arguments.stream()));
+    }
+
+    /** The time of the first call, if this one comes from {@link #again}. */
+    public static Optional<Instant> since(CommandArguments arguments) {
+        return arguments
+                .get(SINCE)
+                .filter(text -> text.matches("[0-9]{1,15}"))
+                .map(text -> Instant.ofEpochMilli(Long.parseLong(text)));
+    }
+
+    public LocalReply reply() {
+        return new LocalReply(LocalReply.STEPS, text.toString(), "");
+    }
+}

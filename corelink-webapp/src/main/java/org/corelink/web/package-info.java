@@ -1,5 +1,0 @@
-/** The backing beans of the pages, and the values they show. Only this package uses {@code FacesContext}. */
-@NullMarked
-package org.corelink.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,77 @@
+package org.corelink.ui.page.dashboard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.corelink.cluster.NodeView;
+import org.corelink.cluster.Views;
+import org.corelink.cluster.search.SearchContext;
+import org.corelink.gossip.MemberState;
+import org.corelink.ui.page.dashboard.NodeTable.NodeLine;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ProblemGroupTest {
+    private static final String KEY = "*down";
+
+    /** Healthy nodes, and some that are down. */
+    private static NodeTable table(int down, Map<String, String> parameters) {
+        Stream<NodeView> broken = IntStream.range(0, down)
+                .mapToObj(number -> Views.with(Views.node("down" + number, 50), MemberState.DOWN, "no heartbeat"));
+        Stream<NodeView> healthy = Stream.of(Views.node("a", 10), Views.node("b", 20));
+        return NodeTable.of(
+                Views.view(1, Stream.concat(broken, healthy).toArray(NodeView[]::new)),
+                ClusterSearch.of(name -> Optional.ofNullable(parameters.get(name)), new SearchContext(1, null)));
+    }
+
+    private static List<String> rows(NodeTable table) {
+        return table.getRows().stream()
+                .flatMap(line -> Stream.of(
+                                line.head() == null ? null : line.head().text(), line.isFolded() ? null : line.id())
+                        .filter(Objects::nonNull))
+                .toList();
+    }
+
+    @Test
+    void manyEqualProblemsAreOneRow() {
+        assertThat(rows(table(5, Map.of()))).hasSize(7).startsWith("down0");
+        NodeTable table = table(6, Map.of());
+        assertThat(rows(table)).containsExactly("6 nodes", "a", "b");
+        assertThat(table.getLines()).hasSize(8);
+        assertThat(table.getRows().getFirst().head())
+                .extracting(head -> head.kind().title(), ProblemGroup::level)
+                .containsExactly("Offline", "bad");
+    }
+
+    @Test
+    void rowOpensToItsNodesAndStaysOpenWithTheGpusOfOne() {
+        assertThat(rows(table(6, Map.of("open", KEY)))).hasSize(9).startsWith("6 nodes", "down0");
+        NodeTable table = table(6, Map.of("open", KEY + " down3"));
+        assertThat(table.getRows().stream().filter(NodeLine::open).map(NodeLine::id))
+                .containsExactly("down3");
+        NodeLine line =
+                table.getRows().stream().filter(NodeLine::open).findFirst().orElseThrow();
+        assertThat(line.link()).isEqualTo("?open=*down");
+        assertThat(table.getRows().getFirst().head().link()).isEqualTo("?");
+        assertThat(rows(table(6, Map.of("open", "down3")))).hasSize(9);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"free", "down", "util<60"})
+    void searchForNodesShowsEachOfThem(String query) {
+        NodeTable table = table(6, Map.of("view", "nodes", "q", query));
+        assertThat(table.getRows()).hasSameSizeAs(table.getLines());
+    }
+
+    @Test
+    void searchForProblemsShowsEqualOnesOnceUnlessAllAreEqual() {
+        assertThat(rows(table(6, Map.of("view", "nodes", "q", "problem")))).hasSize(6);
+        assertThat(rows(table(6, Map.of("view", "nodes", "sort", "node")))).hasSize(8);
+    }
+}
