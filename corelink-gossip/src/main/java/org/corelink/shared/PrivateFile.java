@@ -25,6 +25,7 @@ import java.util.Set;
  * Reads and writes files that only their owner can read. The owner of the folder becomes the owner of a new file, so that
  * files written with {@code sudo} can be used without it later.
  */
+@Impure
 public final class PrivateFile {
     /** Permissions of every new file. */
     public static final FileAttribute<Set<PosixFilePermission>> OWNER_ONLY =

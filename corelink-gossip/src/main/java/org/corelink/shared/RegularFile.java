@@ -11,6 +11,7 @@ import java.nio.file.attribute.BasicFileAttributes;
  * Opens only regular files. Opening a named pipe blocks until another program opens it too, and a device can be endless. Symbolic links
  * are followed. {@code /dev/null} counts as an empty file, because administrators mask files with it.
  */
+@Impure
 public final class RegularFile {
     private static final Path NULL_DEVICE = Path.of("/dev/null");
 

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
  * Measures how long the host has slept. The clock of {@link System#nanoTime()} stands still then, and the uptime of the kernel does
  * not. For one thread.
  */
+@Impure
 public final class SleepMeter {
     /** Shorter differences are errors of measurement: the two clocks are not read at the same moment. */
     public static final long LEAST = Duration.ofSeconds(1).toNanos();

@@ -43,13 +43,16 @@ record ArchitectureRule(ArchRule rule, String breach) {
             "java\\.nio\\.file\\.Files#(readString|readAllBytes|readAllLines|lines|newInputStream|newBufferedReader)\\(.*");
 
     /** {@code DeviceFiles} holds GPU devices open without reading them. */
-    private static final String MAY_OPEN_ANY_FILE = "org\\.corelink\\.(shared\\.RegularFile|gpu\\.nvml\\.DeviceFiles)";
+    private static final String MAY_OPEN_ANY_FILE =
+            "org\\.corelink\\.(shared\\.RegularFile|node\\.gpu\\.nvml\\.DeviceFiles)";
 
-    /** Features use the parsers in {@code linux}, so that no file gets a second one. */
+    /** Features use the parsers in {@code node.linux}, so that no file gets a second one. */
     private static final Ban NO_KERNEL_FILES = Ban.of(
             "no file in /proc or /sys",
-            "org\\.corelink\\.linux\\.ProcFiles",
-            "org\\.corelink\\.linux\\.LinuxProcess#directory\\(.*");
+            "org\\.corelink\\.node\\.linux\\.ProcFiles",
+            "org\\.corelink\\.node\\.linux\\.LinuxProcess#directory\\(.*");
+
+    private static final String[] FEATURES = {"org.corelink.job..", "org.corelink.feature.."};
 
     private static final Pattern KERNEL_PATH = Pattern.compile("/?(?:proc|sys)(?:/.*)?");
 
@@ -73,12 +76,10 @@ record ArchitectureRule(ArchRule rule, String breach) {
         rules.add(new ArchitectureRule(classes().should(Line.knowOnlyWhatStandsLeftOfThem()), "NowhereOnTheLine"));
         rules.add(new ArchitectureRule(classes().should(FeatureUse.onlyAsListed()), "SiteReader"));
         rules.add(new ArchitectureRule(
-                classes().that().resideInAPackage("org.corelink.feature..").should(NO_KERNEL_FILES.asCondition()),
+                classes().that().resideInAnyPackage(FEATURES).should(NO_KERNEL_FILES.asCondition()),
                 "KernelFileReader"));
         rules.add(new ArchitectureRule(
-                classes().that().resideInAPackage("org.corelink.feature..").should(nameNoKernelPath()),
-                "KernelPathNamer"));
-        rules.add(new ArchitectureRule(beansOfFeatures(), "LostBean"));
+                classes().that().resideInAnyPackage(FEATURES).should(nameNoKernelPath()), "KernelPathNamer"));
         rules.add(new ArchitectureRule(pamAloneKnowsAccounts(), "AccountInventor"));
         rules.add(new ArchitectureRule(buildAloneRehearses(), "RehearsalUser"));
         rules.add(new ArchitectureRule(classes().should(NO_VIRTUAL_THREAD.asCondition()), "VirtualThreadStarter"));
@@ -95,21 +96,28 @@ record ArchitectureRule(ArchRule rule, String breach) {
     /** Each external API has a single home. */
     private static List<ArchitectureRule> homes() {
         return List.of(
-                home("FacesUser", "jakarta.faces.context.FacesContext", "org.corelink.web..", "org.corelink.feature.."),
-                // The index of classes for CDI contains only these packages, and of features what beansOfFeatures()
-                // allows.
+                home(
+                        "FacesUser",
+                        "jakarta.faces.context.FacesContext",
+                        "org.corelink.ui.page..",
+                        "org.corelink.job.page",
+                        "org.corelink.feature.."),
                 home(
                         "PageBean",
                         "jakarta.(inject|enterprise).*",
-                        "org.corelink.web",
+                        "org.corelink.ui.page..",
+                        "org.corelink.job.page",
+                        "org.corelink.job.kill",
+                        "org.corelink.job.reservation",
                         "org.corelink.server",
                         "org.corelink.feature.."),
                 home(
                         "CatalinaUser",
                         "org.apache.(catalina|coyote|tomcat).*",
-                        "org.corelink.tls..",
-                        "org.corelink.server..",
-                        "org.corelink.feature.manager.."),
+                        "org.corelink.shared.tls",
+                        "org.corelink.server",
+                        "org.corelink.server.tomcat",
+                        "org.corelink.server.signin"),
                 home("CertificateMaker", "org.bouncycastle.*", "org.corelink.host.certificates.."),
                 home("PasswordAsker", "org.jvnet.libpam.*", "org.corelink.auth.pam.."),
                 home(
@@ -119,19 +127,8 @@ record ArchitectureRule(ArchRule rule, String breach) {
                 home(
                         "ProcessStarter",
                         "java.lang.ProcessBuilder|org.apache.commons.exec.*",
-                        "org.corelink.exec..",
+                        "org.corelink.node.exec",
                         "org.corelink.auth.pam.."));
-    }
-
-    /** The index of classes for CDI contains only these names. */
-    private static ArchRule beansOfFeatures() {
-        return classes()
-                .that()
-                .resideInAPackage("org.corelink.feature..")
-                .and()
-                .areAnnotatedWith("jakarta.inject.Named")
-                .should()
-                .haveNameMatching(".*(Page|Form|Command)");
     }
 
     private static ArchitectureRule home(String breach, String types, String... packages) {

@@ -8,20 +8,8 @@ import java.util.Set;
 
 /** Which features use other features. {@link Line} keeps the rest of the console from using any. */
 final class FeatureUse {
-    /** Pairs such as {@code "usage job"}: the first uses the second. */
-    private static final Set<String> LISTED = Set.of(
-            "alert usage",
-            "find manual",
-            "job reservation",
-            "nodes manager",
-            "people manager",
-            "sleep reservation",
-            "terminal alert",
-            "terminal ending",
-            "terminal event",
-            "terminal reservation",
-            "terminal job",
-            "usage job");
+    /** Pairs such as {@code "alert usage"}: the first uses the second. */
+    private static final Set<String> LISTED = Set.of("alert usage", "find manual", "terminal alert", "terminal event");
 
     private static final String FEATURES = "org.corelink.feature.";
 

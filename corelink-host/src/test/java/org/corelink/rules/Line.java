@@ -15,42 +15,22 @@ final class Line {
     private static final String ROOT = "org.corelink.";
 
     /** From left to right. A station is a package with its sub-packages, or a class. */
-    private static final List<String> STATIONS = List.of(
-            "shared",
-            "files",
-            "linux",
-            "tls",
-            "exec",
-            "gpu",
-            // The values of the library's surface, then its parts, then the class that puts them together.
-            "gossip",
-            "gossip.format",
-            "gossip.protocol",
-            "gossip.identity",
-            "gossip.net",
-            "gossip.GossipNode",
-            "node",
-            "simulation",
-            "problem",
-            "cluster",
-            "search",
-            "history",
-            "job",
-            "auth",
-            "local",
-            "live",
-            "console",
-            "web",
-            "api",
-            "admin",
-            "feature",
-            "server",
-            "host.certificates",
-            "host.enrolment",
-            "host.machine",
-            "host.terminal",
-            "host.cli",
-            "host");
+    private static final List<String> STATIONS = List.of("""
+        shared shared.text shared.files shared.tls
+        gossip gossip.format gossip.protocol gossip.identity gossip.net gossip.GossipNode
+        node.linux node.syscall node.exec node.owner node.launcher
+        node.gpu node.gpu.source node.gpu.nvml node.gpu.smi node.gpu.amd node.gpu.host
+        node.label node.alert node.link node.clock node.machine node node.wire
+        cluster.simulation cluster.health cluster cluster.fit cluster.search cluster.history cluster.history.metric
+        auth.pam auth.access auth
+        ui.terminal ui.table ui.live ui.context ui.page ui.page.node ui.page.dashboard ui.api ui.manager ui
+        job job.local job.cluster job.load job.queue job.reservation job.run job.kill job.list job.page job.command job.feature
+        feature.usage.hours feature.usage.report feature.usage
+        feature.alert.rule feature.alert.notify feature.alert.owner feature.alert.report feature.alert
+        feature.admin feature.admin.nodes feature.admin.users feature
+        server.config server.process server.gossip server.tomcat server.signin server
+        host.certificates host.enrolment host.machine host.terminal host.cli.fit host.cli host
+        """.strip().split("\\s+", -1));
 
     private Line() {}
 
@@ -76,9 +56,12 @@ final class Line {
         return stationOf(dependency.getTargetClass()) > stationOf(dependency.getOriginClass());
     }
 
-    /** The index of the station with the longest fitting name; -1 for what is not ours or not on the line. */
     private static int stationOf(JavaClass subject) {
-        String name = subject.getBaseComponentType().getFullName();
+        return stationOf(subject.getBaseComponentType().getFullName());
+    }
+
+    /** The index of the station with the longest fitting name; -1 for what is not ours or not on the line. */
+    static int stationOf(String name) {
         int best = -1;
         for (int i = 0; i < STATIONS.size(); i++) {
             String station = ROOT + STATIONS.get(i);

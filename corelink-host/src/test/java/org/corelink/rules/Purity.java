@@ -15,31 +15,16 @@ import org.corelink.shared.Impure;
 final class Purity {
     /** Packages whose classes do input and output without the annotation. Every other package, and so every new one, follows the rule. */
     private static final Set<String> EXEMPT_PACKAGES = Set.of(
-            "org.corelink.console",
-            "org.corelink.exec",
-            "org.corelink.feature",
-            "org.corelink.feature.display",
-            "org.corelink.feature.ending",
-            "org.corelink.feature.event",
-            "org.corelink.feature.find",
-            "org.corelink.feature.manual",
-            "org.corelink.feature.people",
-            "org.corelink.feature.reservation",
-            "org.corelink.feature.sleep",
-            "org.corelink.files",
             "org.corelink.gossip.identity",
             "org.corelink.gossip.net",
             "org.corelink.host",
             "org.corelink.host.cli",
-            "org.corelink.linux",
-            "org.corelink.local",
-            "org.corelink.node.label",
+            "org.corelink.node.linux",
             "org.corelink.node.machine",
             "org.corelink.server",
             "org.corelink.server.gossip",
-            "org.corelink.shared",
-            "org.corelink.tls",
-            "org.corelink.web");
+            "org.corelink.server.signin",
+            "org.corelink.server.tomcat");
 
     /** What pure classes do without. */
     static final List<Ban> BANS = List.of(

@@ -12,12 +12,14 @@ import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
 import org.corelink.node.HostReading;
+import org.corelink.shared.Impure;
 import org.corelink.ui.api.Route;
 import org.corelink.ui.context.Menu;
 import org.corelink.ui.manager.AdminCommand;
 import org.corelink.ui.terminal.LocalCommand;
 
 /** A feature: all that it adds to the console. {@code server.Features} lists all of them. */
+@Impure
 public interface Feature extends AutoCloseable {
     /** Its page in the menu. */
     default Optional<Menu.Entry> menu() {

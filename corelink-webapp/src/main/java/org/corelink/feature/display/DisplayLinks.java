@@ -15,10 +15,12 @@ import org.corelink.auth.SignInThrottle;
 import org.corelink.auth.SignedInSession;
 import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.access.AuditLog.AuditEvent;
+import org.corelink.shared.Impure;
 import org.corelink.shared.files.FileErrors;
 import org.corelink.shared.files.StateFile;
 
 /** The links of wall displays, kept in a private file that contains only hashes of their keys. Any thread. */
+@Impure
 public final class DisplayLinks {
     public static final String NAME = "displays";
 

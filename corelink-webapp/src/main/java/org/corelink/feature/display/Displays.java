@@ -3,12 +3,14 @@ package org.corelink.feature.display;
 import jakarta.servlet.http.HttpServlet;
 import java.util.List;
 import java.util.Map;
+import org.corelink.shared.Impure;
 import org.corelink.ui.Feature;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.context.ConsoleFacts;
 import org.corelink.ui.manager.AdminCommand;
 
 /** Wall displays, which show the start page without a sign-in. */
+@Impure
 public final class Displays implements Feature {
     private final Console console;
 

@@ -14,6 +14,7 @@ import org.corelink.cluster.history.EventLog.ClusterEvent;
 import org.corelink.cluster.history.EventLog.EventDetails;
 import org.corelink.node.Detail;
 import org.corelink.shared.EnumWords;
+import org.corelink.shared.Impure;
 import org.corelink.ui.page.ReaderZone;
 import org.corelink.ui.page.node.NodePage;
 
@@ -24,6 +25,7 @@ import org.corelink.ui.page.node.NodePage;
  * @param known whether the cluster still knows the node, so that there is a page about it
  * @param zone of its time
  */
+@Impure
 public record EventLine(ClusterEvent event, boolean known, ZoneId zone) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
     private static final DateTimeFormatter EXACT =

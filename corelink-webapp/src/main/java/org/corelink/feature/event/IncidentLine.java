@@ -17,6 +17,7 @@ import org.corelink.cluster.history.EventKind;
 import org.corelink.cluster.history.EventLog.EventDetails;
 import org.corelink.feature.event.EventLine.EventTone;
 import org.corelink.node.Detail;
+import org.corelink.shared.Impure;
 import org.corelink.ui.page.TableAddress;
 import org.corelink.ui.page.node.NodePage;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param activeUrl where the Active view shows it; empty once it is over
  * @param zone of the reader
  */
+@Impure
 public record IncidentLine(
         String where,
         String address,

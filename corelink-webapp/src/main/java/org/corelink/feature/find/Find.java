@@ -2,10 +2,12 @@ package org.corelink.feature.find;
 
 import jakarta.servlet.http.HttpServlet;
 import java.util.Map;
+import org.corelink.shared.Impure;
 import org.corelink.ui.Feature;
 import org.corelink.ui.context.Console;
 
 /** Finds nodes, people, runs, pages and sections of the manual, on every page. */
+@Impure
 public final class Find implements Feature {
     private final Console console;
 

@@ -9,9 +9,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
+import org.corelink.shared.Impure;
 import org.corelink.shared.files.FileErrors;
 
 /** Wakes nodes for the page: sends packets until the node runs again. One thread looks, any thread may begin. */
+@Impure
 final class Waking {
     /** Time for a server to start. */
     static final Duration LONGEST = Duration.ofMinutes(10);

@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.corelink.feature.manual.ManualSearch.FoundSection;
+import org.corelink.shared.Impure;
 
 /** The pages of the manual in Markdown, as files of the application. */
+@Impure
 public record ManualPages(ServletContext context) {
     private static final String FOLDER = "/WEB-INF/manual/";
     private static final String SEARCH = ManualSearch.class.getName();

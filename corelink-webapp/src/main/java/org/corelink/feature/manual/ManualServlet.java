@@ -9,8 +9,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.corelink.shared.Impure;
 
 /** Serves the manual: a page in Markdown within the frame of the console, its search, and everything else as a file. */
+@Impure
 public final class ManualServlet extends HttpServlet {
     public static final String PATH = "/docs/*";
 

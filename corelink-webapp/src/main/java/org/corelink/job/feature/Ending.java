@@ -7,10 +7,12 @@ import org.corelink.job.kill.EndForm;
 import org.corelink.job.kill.EndProcessServlet;
 import org.corelink.job.kill.JobKiller;
 import org.corelink.job.kill.KillJobServlet;
+import org.corelink.shared.Impure;
 import org.corelink.ui.Feature;
 import org.corelink.ui.context.Console;
 
 /** Kills GPU processes and jobs on this node. Without root, the web UI can only cancel queued jobs. */
+@Impure
 public final class Ending implements Feature {
     private final Console console;
     private final JobKiller killer;

@@ -37,6 +37,7 @@ import org.corelink.node.NodeMetric;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.ReservationReading;
+import org.corelink.shared.Impure;
 import org.corelink.shared.files.FolderWatch;
 import org.corelink.ui.Feature;
 import org.corelink.ui.api.Route;
@@ -45,6 +46,7 @@ import org.corelink.ui.context.ConsoleFacts;
 import org.corelink.ui.terminal.LocalCommand;
 
 /** Reserves GPUs: for people on pages, for programs by the API, and for {@code corelink --run}. */
+@Impure
 public final class Reserving implements Feature {
     private static final String TURNED_OFF =
             "Reservations are turned off on this node because CoreLink runs with --people no. Use another node.";

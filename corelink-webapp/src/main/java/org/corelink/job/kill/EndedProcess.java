@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.auth.pam.ProcessEnder.EndResult;
 import org.corelink.node.linux.RunningProcess;
+import org.corelink.shared.Impure;
 
 /**
  * A process that the user of a session wanted to end. The page shows what has become of it.
@@ -15,6 +16,7 @@ import org.corelink.node.linux.RunningProcess;
  * @param kill whether the signal was SIGKILL instead of SIGTERM
  * @param sentNanos time of the request, monotonic
  */
+@Impure
 public record EndedProcess(RunningProcess process, String program, boolean kill, EndResult result, long sentNanos) {
     /** A process has this time to end by itself before the page offers SIGKILL. */
     private static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.node.linux.RunningProcess;
+import org.corelink.shared.Impure;
 
 /**
  * The job that the user of a session killed last. Its page shows what became of it.
@@ -14,6 +15,7 @@ import org.corelink.node.linux.RunningProcess;
  * @param isForced whether the signal was SIGKILL instead of SIGTERM
  * @param sentNanos monotonic time of the request
  */
+@Impure
 public record KilledJob(String id, List<RunningProcess> signaled, int failed, boolean isForced, long sentNanos) {
     /** A job has this long to exit before SIGKILL is allowed. */
     private static final Duration GRACE = Duration.ofSeconds(10);

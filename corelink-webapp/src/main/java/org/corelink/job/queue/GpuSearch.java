@@ -16,8 +16,10 @@ import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuMetric;
 import org.corelink.node.gpu.host.GpuVendor;
+import org.corelink.shared.Impure;
 
 /** Chooses GPUs of this node by a search. */
+@Impure
 public record GpuSearch(Query query, String user, Supplier<ClusterView> view) implements GpuChoice {
     /** Columns whose values can differ as soon as a GPU is unused. */
     private static final Set<Column> CHANGING = Set.of(

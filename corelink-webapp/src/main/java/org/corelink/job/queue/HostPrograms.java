@@ -18,6 +18,7 @@ import org.corelink.node.linux.ProcessTable;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.owner.ProcessContainer;
 import org.corelink.node.syscall.ProcessEnd;
+import org.corelink.shared.Impure;
 
 /**
  * Finds what a program has left running when its first process has ended.
@@ -26,6 +27,7 @@ import org.corelink.node.syscall.ProcessEnd;
  * kernel keeps about them leads back to the program, except a control group, which only systemd could give each program. A container lacks the variable, and is known by having only the
  * program's GPUs. Nothing else keeps them.
  */
+@Impure
 final class HostPrograms implements Programs {
 
     /** They inherit the variable from a shell with GPUs, outlive it, and use none. */

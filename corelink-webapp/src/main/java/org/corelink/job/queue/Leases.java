@@ -21,9 +21,11 @@ import org.corelink.node.gpu.Gpu;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.Reservations;
+import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
 /** The programs that have GPUs of this node, and the requests that wait for GPUs, in order. For one thread at a time. */
+@Impure
 final class Leases {
     /** For so long, smaller requests can pass one that waits. */
     private static final Duration PASSED = Duration.ofMinutes(10);

@@ -9,4 +9,4 @@ import java.time.Instant;
  * @param time by the clock, for ends that people have named
  * @param uptime since the start of the host, for all durations: nobody loses a place in the line because the clock is set
  */
-public record Moment(Instant time, Duration uptime) {}
+record Moment(Instant time, Duration uptime) {}

@@ -6,8 +6,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.linux.RunningProcess;
+import org.corelink.shared.Impure;
 
 /** What runs on this host. Any thread; no call blocks. */
+@Impure
 interface Programs {
     /** Identifies the start of this host: no program survives the next one. */
     String boot();

@@ -23,10 +23,12 @@ import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.node.reservation.Reservations;
 import org.corelink.node.reservation.Reservations.Change;
+import org.corelink.shared.Impure;
 import org.corelink.shared.files.StateFile;
 import org.jspecify.annotations.Nullable;
 
 /** The reservations of this node by users, jobs and programs. Any thread. */
+@Impure
 public final class ReservationBook {
     public static final String FILE = "reservations";
 
@@ -71,8 +73,7 @@ public final class ReservationBook {
     }
 
     /** @param programs null for those of this host */
-    public ReservationBook(
-            Path data, Supplier<Moment> clock, Supplier<List<Reservation>> jobs, @Nullable Programs programs) {
+    ReservationBook(Path data, Supplier<Moment> clock, Supplier<List<Reservation>> jobs, @Nullable Programs programs) {
         file = new StateFile(data.resolve(FILE), MAX_BYTES, "reservations will be lost when CoreLink restarts");
         this.clock = clock;
         this.jobs = jobs;

@@ -19,6 +19,7 @@ import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.reservation.ReservationReading.Question;
 import org.corelink.node.reservation.ReservationReading.Reply;
+import org.corelink.shared.Impure;
 import org.corelink.shared.files.BlockingThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Carries requests to other nodes by gossip: a node publishes its question until the other node has published the reply, one
  * question at a time. The numbers of questions begin at random, so that those of an earlier run are not mistaken for new ones.
  */
+@Impure
 public final class ReservationExchange {
     /** For how long a question waits for its reply. */
     public static final Duration PATIENCE = Duration.ofSeconds(10);

@@ -32,6 +32,7 @@ import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.reservation.ReservationRequest;
+import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.TerminalTime;
 
 /**
@@ -39,6 +40,7 @@ import org.corelink.ui.terminal.TerminalTime;
  * people. This node decides about its own GPUs, asks its own accounts for the user's role, and notes each decision in its audit
  * log.
  */
+@Impure
 public final class ReservationService implements ReservationControl {
     private static final String ROOT = "root";
     private static final Duration POLL = Duration.ofMillis(20);

@@ -18,6 +18,7 @@ import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.reservation.ReservationControl.Result;
+import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.text.TypedDuration;
 import org.corelink.shared.text.TypedTime;
@@ -25,6 +26,7 @@ import org.corelink.ui.page.ReaderZone;
 import org.corelink.ui.page.node.NodePage;
 
 /** Takes the forms on the page of a node that reserve GPUs and end reservations. It leads back to that page. */
+@Impure
 public final class ReservationServlet extends FormServlet {
     public static final String PATH = "/reserve";
 

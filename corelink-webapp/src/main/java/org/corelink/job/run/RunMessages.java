@@ -27,9 +27,11 @@ import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.node.linux.Uptime;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
+import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.TerminalTime;
 
 /** What the queue tells {@code corelink run}. */
+@Impure
 public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
     /** Programs that leave the choice of their GPUs to a server. */
     private static final Set<String> ENGINES = Set.of("docker", "podman", "nerdctl");

@@ -15,6 +15,7 @@ import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.reservation.ReservationSyntax;
 import org.corelink.node.linux.Uptime;
 import org.corelink.node.reservation.Reservation;
+import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 import org.corelink.shared.text.PeriodEnd;
 import org.corelink.shared.text.TypedEnd;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param program its name; empty for a shell
  * @param zone of the user's shell
  */
+@Impure
 record RunQuestion(
         long pid,
         int count,

@@ -24,6 +24,7 @@ import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.linux.Uptime;
 import org.corelink.node.owner.ProcessAccount;
 import org.corelink.node.reservation.Reservation;
+import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 import org.corelink.shared.text.PeriodEnd;
 import org.corelink.shared.text.ShellWord;
@@ -36,6 +37,7 @@ import org.corelink.ui.terminal.TerminalTime;
  * Takes the questions of {@code corelink run}, and passes them to the queue. A response has lines: {@code say TEXT}, {@code for END},
  * {@code id ID}, {@code set VARIABLE=VALUE}, {@code run}, or {@code end CODE TEXT}.
  */
+@Impure
 public final class RunService {
     /** The wrapper of a detached job sends its process ID, the exit code, and the uptime of the exit in seconds. It gets {@code ok}. */
     private static final String EXIT_REPORT = "corelink-run-exit-1";

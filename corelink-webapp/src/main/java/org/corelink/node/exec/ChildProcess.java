@@ -23,6 +23,7 @@ import org.apache.commons.exec.ExecuteException;
 import org.apache.commons.exec.ExecuteResultHandler;
 import org.apache.commons.exec.ProcessDestroyer;
 import org.corelink.node.exec.ProgramResult.NotStarted;
+import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * watchdog is not used, because it sends SIGTERM, which a hanging process may ignore. Instead, this class receives the
  * process as a {@link ProcessDestroyer} and kills it. Any thread.
  */
+@Impure
 public final class ChildProcess implements ProcessDestroyer, ExecuteResultHandler {
     /** The JDK's message about a failed start: "error=2, No such file or directory", since 24 "error: 2 (...)". */
     private static final Pattern ERRNO = Pattern.compile("error(?:=|: )([0-9]+)");

@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.commons.exec.ExecuteStreamHandler;
+import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The setters, {@link #start} and {@link #stop} are called by Commons Exec, on one thread.
  */
+@Impure
 final class PolledStreams implements ExecuteStreamHandler {
     /** Capacity of a pipe. */
     private static final int CHUNK_BYTES = 64 << 10;

@@ -13,12 +13,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.node.linux.HostCounters;
 import org.corelink.node.linux.Uptime;
+import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
 
 /**
  * Announces that this node restarts soon, so that no other node does so at the same time. {@code corelink --may-restart} writes it into
  * the data folder, and the console publishes it as a label. It is over when the node has booted again, or at its end.
  */
+@Impure
 public final class RestartNotice {
     /** Name of the label. Its value is the end, {@code 2026-12-20T18:00:07Z}. */
     public static final String LABEL = "restart";

@@ -26,6 +26,7 @@ import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.linux.Uptime;
 import org.corelink.node.owner.ProcessUser.Evidence;
+import org.corelink.shared.Impure;
 import org.corelink.shared.JsonObject;
 import org.corelink.shared.PrintableText;
 import org.corelink.shared.files.BlockingThreads;
@@ -35,6 +36,7 @@ import org.corelink.shared.files.ForeignFile;
  * Finds the user of a container. Its user ids are not those of the host: id 1000 of an image is not the first account here. So only what is
  * known about the container itself counts. Asks Docker or Podman in the background. Any thread.
  */
+@Impure
 public final class ContainerUsers {
     /** Names the user of a container: {@code docker run --label corelink.user=anna}. */
     public static final String LABEL = "corelink.user";

@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.corelink.node.linux.RunningProcess;
+import org.corelink.shared.Impure;
 import org.corelink.shared.files.BlockingThreads;
 import org.corelink.shared.files.TimedReads;
 import org.corelink.shared.files.UnansweredException;
@@ -22,6 +23,7 @@ import org.corelink.shared.files.UnansweredException;
  * @param uid user id
  * @param name of the account; the id if there is none
  */
+@Impure
 record FolderOwner(long uid, String name) {
     /** A file server that works answers sooner. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);

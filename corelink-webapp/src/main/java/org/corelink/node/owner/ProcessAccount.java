@@ -7,11 +7,13 @@ import java.util.stream.Stream;
 import org.corelink.node.linux.IdMap;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.owner.ProcessUser.Evidence;
+import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 import org.corelink.shared.files.ForeignFile;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the account behind a process by its user id and its parents. Any thread. */
+@Impure
 public final class ProcessAccount {
 
     private static final int MAX_LENGTH = 64;

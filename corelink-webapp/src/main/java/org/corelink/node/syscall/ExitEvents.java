@@ -12,12 +12,14 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.PidNamespace;
+import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The exit statuses of other processes, from the kernel's process events connector. It only exists in the host's namespaces, and needs
  * {@code CAP_NET_ADMIN} to subscribe before Linux 6.6. The kernel sends only the exits of watched processes. Thread-safe.
  */
+@Impure
 final class ExitEvents {
     /** The descriptor of a socket that {@link ExitSubscriber} has subscribed. */
     static final String INHERITED = "CORELINK_EXIT_SOCKET";

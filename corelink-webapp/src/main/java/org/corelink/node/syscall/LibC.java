@@ -7,8 +7,10 @@ import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.corelink.shared.Impure;
 
 /** The functions of the C library. */
+@Impure
 public final class LibC {
     public static final MethodHandle IOCTL = function(
             "ioctl",

@@ -1,11 +1,13 @@
 package org.corelink.server.process;
 
 import java.time.Duration;
+import org.corelink.shared.Impure;
 
 /**
  * What happens upon SIGINT or SIGTERM: the work is closed, and the process ends with exit code 0 because it was asked
  * to, or 1 if closing took too long. Without this the JVM would report the signal as a failure.
  */
+@Impure
 public final class EndOnSignal {
     private static final int DONE = 0;
     private static final int FAILED = 1;

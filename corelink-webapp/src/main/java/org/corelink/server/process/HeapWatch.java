@@ -5,11 +5,13 @@ import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.util.function.LongSupplier;
 import org.corelink.node.syscall.LibC;
+import org.corelink.shared.Impure;
 
 /**
  * Gives back what the heap has grown by. The serial collector lets the old generation grow to its limit before it looks for
  * garbage there, so that a server which has long come to rest keeps the memory of its start. Not safe for threads.
  */
+@Impure
 final class HeapWatch {
     /** So much more than after the last collection is worth another, which takes less than a tenth of a second. */
     static final long GROWTH_BYTES = 8L * 1024 * 1024;

@@ -7,12 +7,14 @@ import java.util.Arrays;
 import java.util.logging.Formatter;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
+import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Puts the priority before each line, so that {@code journalctl --priority=warning} finds warnings: {@code <4>}. Systemd removes it
  * from the text.
  */
+@Impure
 final class JournalFormatter extends Formatter {
     private static final System.Logger LOG = System.getLogger(JournalFormatter.class.getName());
     static final Path STANDARD_ERROR = Path.of("/proc/self/fd/2");

@@ -9,12 +9,14 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
 import java.util.logging.Logger;
+import org.corelink.shared.Impure;
 
 /**
  * The log: java.util.logging to standard error, with a line for each event and levels as in {@code logging.properties}.
  * Tomcat and the libraries log there too. The code of CoreLink uses {@link System.Logger}, so that the gossip library
  * needs only the JDK.
  */
+@Impure
 public final class ServerLog {
     /** Kept here because the log manager would forget the level with the logger. */
     private static final Logger CORELINK = Logger.getLogger("org.corelink");

@@ -6,12 +6,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.corelink.shared.Impure;
 
 /**
  * Threads for tasks that the kernel can block for ever, because they use files, devices or directory services. They are platform
  * threads: a virtual thread that is blocked in the kernel also blocks its carrier, and all requests share as many carriers as the host
  * has processors.
  */
+@Impure
 public final class BlockingThreads {
     private static final Duration IDLE = Duration.ofSeconds(10);
 

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
+import org.corelink.shared.Impure;
 import org.corelink.shared.RegularFile;
 import org.corelink.shared.text.TypedText;
 
@@ -20,6 +21,7 @@ import org.corelink.shared.text.TypedText;
  * Reads text files of other programs, such as {@code slurm.conf} and {@code /etc/passwd}, as people, editors and Windows save them: with a
  * byte-order mark, in UTF-8, UTF-16 or Latin-1, and with the line ends of any system.
  */
+@Impure
 public final class ForeignFile {
     private static final System.Logger LOG = System.getLogger(ForeignFile.class.getName());
 

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 import org.corelink.shared.RegularFile;
 import org.corelink.shared.text.KnownWords;
@@ -22,6 +23,7 @@ import org.corelink.shared.text.TypedText;
  * Reads a text file in which an administrator writes one entry per line. A remark begins with {@code #}, at the start of a line
  * or after a space. The file may have a byte-order mark, line ends of any system, and UTF-8 or UTF-16.
  */
+@Impure
 public final class SettingsFile {
     /** Far more than anybody writes by hand. */
     public static final int MAX_BYTES = 1024 * 1024;

@@ -12,9 +12,11 @@ import java.util.List;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.corelink.shared.Impure;
 import org.corelink.shared.RegularFile;
 
 /** TLS contexts for clients: with a single trusted CA, or without verification. */
+@Impure
 public final class CaTrust {
     private CaTrust() {}
 

@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.tomcat.util.net.jsse.PEMFile;
+import org.corelink.shared.Impure;
 import org.corelink.shared.RegularFile;
 import org.corelink.shared.StartException;
 import org.corelink.shared.text.ShellWord;
@@ -35,6 +36,7 @@ import org.corelink.shared.text.TypedText;
  * @param key EC or RSA
  * @param chain the certificate of the key, followed by those of its CAs
  */
+@Impure
 public record SiteCertificate(PrivateKey key, List<X509Certificate> chain) {
     /** The name of the certificate for connections to an IP address. No host can have this name. */
     public static final String FOR_ADDRESSES = "address.invalid";

@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.corelink.cluster.ClusterState;
 import org.corelink.cluster.ClusterView;
+import org.corelink.shared.Impure;
 
 /** The running console: its parts, each found by its class. Any thread may ask, one thread starts and ends them. */
+@Impure
 public final class Console implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(Console.class.getName());
 

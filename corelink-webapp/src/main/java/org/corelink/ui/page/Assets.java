@@ -9,11 +9,13 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
+import org.corelink.shared.Impure;
 
 /**
  * The scripts, styles and icons of the pages. Pages ask for them under a tag that is made of the content of them all, so
  * that a browser may keep them for good and never mixes those of two versions. Any thread.
  */
+@Impure
 public final class Assets {
     /** Where they are in the WAR. */
     public static final String FOLDER = "/assets/";

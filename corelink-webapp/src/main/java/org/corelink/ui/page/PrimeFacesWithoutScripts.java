@@ -3,6 +3,7 @@ package org.corelink.ui.page;
 import jakarta.faces.application.ResourceHandler;
 import jakarta.faces.application.ResourceHandlerWrapper;
 import jakarta.faces.context.FacesContext;
+import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 import org.primefaces.component.datatable.DataTable;
 import org.primefaces.component.datatable.DataTableRenderer;
@@ -11,6 +12,7 @@ import org.primefaces.component.datatable.DataTableRenderer;
  * Renders the data table of PrimeFaces without its scripts and styles. They have 232 kB compressed, but the whole first
  * visit to the console takes 48 kB. The server sorts, filters and pages the table, and {@code live.js} updates it.
  */
+@Impure
 public final class PrimeFacesWithoutScripts {
     private PrimeFacesWithoutScripts() {}
 

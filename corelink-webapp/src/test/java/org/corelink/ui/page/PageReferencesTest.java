@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.inject.Named;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -17,11 +18,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.feature.manual.ManualText;
+import org.jboss.jandex.Index;
+import org.jboss.jandex.IndexReader;
 import org.junit.jupiter.api.Test;
 
 /** Pages refer to beans and to the manual by name. A wrong name is an error that only the reader of the page would see. */
 class PageReferencesTest {
     private static final Path PAGES = Path.of("src/main/webapp");
+    private static final Path CLASSES = Path.of("target/classes");
     private static final Path MANUAL = Path.of("../src/site/markdown");
     private static final Pattern EXPRESSION = Pattern.compile("#\\{[^}]*}");
     private static final Pattern PROPERTY = Pattern.compile("(?<![\\w.'])([a-z]\\w+)\\.(\\w+)");
@@ -47,6 +51,23 @@ class PageReferencesTest {
         assertThat(missing).isEmpty();
     }
 
+    /** Weld only finds the classes in the index, which the POM selects by name. */
+    @Test
+    void everyBeanIsInTheIndex() throws IOException {
+        Index index;
+        try (InputStream file = Files.newInputStream(CLASSES.resolve("META-INF/jandex.idx"))) {
+            index = new IndexReader(file).read();
+        }
+        assertThat(classes())
+                .filteredOn(type -> Arrays.stream(type.getAnnotations())
+                        .anyMatch(annotation ->
+                                annotation.annotationType().getName().matches("jakarta\\.(inject|enterprise)\\..*")))
+                .contains(PageFrame.class)
+                .filteredOn(type -> index.getClassByName(type) == null)
+                .as("beans that the patterns of jandex-maven-plugin in pom.xml don't match")
+                .isEmpty();
+    }
+
     @Test
     void everyLinkToTheManualLeadsToASection() throws IOException {
         List<MatchResult> links = inPages(LINK);
@@ -69,18 +90,23 @@ class PageReferencesTest {
     }
 
     private static Map<String, Class<?>> beans() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("target/classes/org/corelink/web"))) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.matches("\\w+\\.class"))
-                    .map(name -> load(name.substring(0, name.length() - ".class".length())))
-                    .filter(type -> type.isAnnotationPresent(Named.class))
-                    .collect(Collectors.toMap(PageReferencesTest::nameOf, type -> type));
+        return classes().stream()
+                .filter(type -> type.isAnnotationPresent(Named.class))
+                .collect(Collectors.toMap(PageReferencesTest::nameOf, type -> type));
+    }
+
+    private static List<Class<?>> classes() throws IOException {
+        try (Stream<Path> files = Files.walk(CLASSES)) {
+            return files.map(file -> CLASSES.relativize(file).toString())
+                    .filter(name -> name.matches("[\\w/$]+\\.class"))
+                    .<Class<?>>map(name -> load(name.replace(".class", "").replace('/', '.')))
+                    .toList();
         }
     }
 
     private static Class<?> load(String name) {
         try {
-            return Class.forName(PageReferencesTest.class.getPackageName() + "." + name);
+            return Class.forName(name, false, PageReferencesTest.class.getClassLoader());
         } catch (ClassNotFoundException e) {
             throw new IllegalStateException(e);
         }

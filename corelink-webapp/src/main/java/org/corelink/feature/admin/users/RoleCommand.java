@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import org.corelink.auth.access.Role;
+import org.corelink.shared.Impure;
 import org.corelink.shared.files.ErrorText;
 import org.corelink.ui.manager.AdminCommand;
 import org.corelink.ui.manager.AdminCommand.Arguments;
@@ -15,6 +16,7 @@ import org.corelink.ui.manager.AdminCommand.Effect;
 import org.corelink.ui.manager.AdminCommand.Parameter;
 
 /** The command that changes the role of a person. */
+@Impure
 record RoleCommand(People people) {
     private static final String ROLES =
             Arrays.stream(Role.values()).map(Role::roleName).collect(Collectors.joining(", "));

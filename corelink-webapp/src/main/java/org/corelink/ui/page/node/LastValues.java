@@ -11,10 +11,12 @@ import org.corelink.cluster.history.ReadingRecorder;
 import org.corelink.cluster.history.metric.ReadingStore;
 import org.corelink.cluster.history.metric.StoredLast;
 import org.corelink.node.gpu.Gpu;
+import org.corelink.shared.Impure;
 import org.corelink.ui.context.Console;
 
 /** The values of GPUs from before they failed. */
 @RequestScoped
+@Impure
 public class LastValues {
     private final ReadingRecorder recent;
     private final ReadingStore stored;

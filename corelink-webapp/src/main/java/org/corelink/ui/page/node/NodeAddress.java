@@ -12,9 +12,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.corelink.cluster.NodeView;
+import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
 /** The readable address of the page of a node: {@code /nodes/ws7}. An id also works, and is used where names are not unique. */
+@Impure
 public final class NodeAddress extends HttpServlet {
     /** All such addresses. */
     public static final String PATH = "/nodes/*";

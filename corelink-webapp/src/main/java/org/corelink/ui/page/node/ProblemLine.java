@@ -8,6 +8,7 @@ import org.corelink.cluster.Quantity;
 import org.corelink.cluster.health.Problem;
 import org.corelink.cluster.health.ProblemText;
 import org.corelink.node.Detail;
+import org.corelink.shared.Impure;
 import org.corelink.ui.page.ReaderZone;
 
 /**
@@ -16,6 +17,7 @@ import org.corelink.ui.page.ReaderZone;
  * @param before the last values and processes of the GPU; empty if unknown
  * @param zone of the reader
  */
+@Impure
 public record ProblemLine(Problem problem, String before, ZoneId zone) {
     /** The line of a problem on the page with these GPUs. */
     static ProblemLine of(Problem problem, List<GpuSheet> gpus, ZoneId zone) {

@@ -1,4 +1,4 @@
-package org.corelink.feature.reservation;
+package org.corelink.job.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,11 +35,6 @@ import org.corelink.gossip.GossipStatus;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
 import org.corelink.host.terminal.RestartCheck;
-import org.corelink.job.queue.GpuChoice;
-import org.corelink.job.queue.GpuRequest;
-import org.corelink.job.queue.GpuSearch;
-import org.corelink.job.queue.Moment;
-import org.corelink.job.queue.ReservationBook;
 import org.corelink.node.NodeState;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Availability.State;

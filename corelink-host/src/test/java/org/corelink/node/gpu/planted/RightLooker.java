@@ -1,4 +1,4 @@
-package org.corelink.gpu.planted;
+package org.corelink.node.gpu.planted;
 
 import org.corelink.node.NodeState;
 

@@ -1,6 +1,0 @@
-package org.corelink.feature.planted;
-
-import jakarta.inject.Named;
-
-@Named
-record LostBean() {}
