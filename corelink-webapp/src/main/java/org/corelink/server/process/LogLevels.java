@@ -1,23 +1,53 @@
 package org.corelink.server.process;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ResourceBundle;
+import java.util.Set;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Levels of loggers that were changed while the server runs, by the names of {@link System.Logger.Level}. Any thread. */
 public final class LogLevels {
     /** More than anybody looks at, and few enough to keep. */
     static final int MOST = 64;
 
+    private static final String ROOT = "org.corelink.";
+
     /** Those with a level of their own; kept here because the log manager would forget the level with the logger. */
     private final Map<String, Logger> changed = new HashMap<>();
 
+    /** By their present names, the names that loggers had in releases. */
+    private final Map<String, List<String>> formerNames = readFormerNames();
+
+    /** The moved loggers that got their level from {@link #translate}. */
+    private final Set<Logger> translated = new HashSet<>();
+
+    static Map<String, List<String>> readFormerNames() {
+        ResourceBundle moved = ResourceBundle.getBundle("org.corelink.server.process.moved-loggers", Locale.ROOT);
+        return moved.keySet().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        name -> ROOT + name,
+                        name -> Stream.of(moved.getString(name).split(" ", -1))
+                                .map(former -> ROOT + former + name.substring(name.lastIndexOf('.')))
+                                .toList()));
+    }
+
     /** From which level on a logger writes. */
     public String of(String name) {
-        Logger logger = Logger.getLogger(name);
+        Logger logger = Logger.getLogger(formerNames.entrySet().stream()
+                .filter(moved -> moved.getValue().contains(name))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(name));
         while (logger.getLevel() == null && logger.getParent() != null) {
             logger = logger.getParent();
         }
@@ -57,6 +87,33 @@ public final class LogLevels {
         } else {
             changed.remove(name);
         }
+        formerNames.forEach(this::translate);
         return true;
+    }
+
+    /** Gives a moved logger the level of the most specific name that covers it now, or did in a release. */
+    private void translate(String present, List<String> former) {
+        if (changed.containsKey(present)) {
+            return;
+        }
+        Optional<Level> level = changed.values().stream()
+                .filter(logger -> covers(logger, present) || former.stream().anyMatch(name -> covers(logger, name)))
+                .max(Comparator.comparingLong((Logger logger) ->
+                                logger.getName().chars().filter(c -> c == '.').count())
+                        .thenComparing(logger -> covers(logger, present)))
+                // Otherwise, it inherits that level.
+                .filter(logger -> !covers(logger, present))
+                .map(Logger::getLevel);
+        Logger logger = Logger.getLogger(present);
+        if (level.isPresent()) {
+            logger.setLevel(level.get());
+            translated.add(logger);
+        } else if (translated.remove(logger)) {
+            logger.setLevel(null);
+        }
+    }
+
+    private static boolean covers(Logger logger, String name) {
+        return (name + ".").startsWith(logger.getName() + ".");
     }
 }
