@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -144,7 +145,7 @@ class DocumentationTest {
     }
 
     @Test
-    void architectureListsEveryPackage() throws IOException {
+    void architectureListsEveryPackageInTheEnforcedOrder() throws IOException {
         Set<String> packages = new TreeSet<>();
         for (Path source : sources("src/main/java/org/corelink")) {
             if (!source.endsWith("package-info.java")) {
@@ -155,7 +156,15 @@ class DocumentationTest {
         assertThat(MarkdownPage.inFirstCells(
                         page("architecture.md").section("Structure"), Pattern.compile("(?<=`)[a-z.]+(?=`)")))
                 .contains("gossip.format")
-                .containsExactlyInAnyOrderElementsOf(packages);
+                .containsExactlyInAnyOrderElementsOf(packages)
+                .isSortedAccordingTo(Comparator.comparingInt(name -> Line.stationOf("org.corelink." + name)));
+    }
+
+    @Test
+    void everyPackageSaysWhatItHolds() throws IOException {
+        for (Path source : sources("src/main/java/org/corelink")) {
+            assertThat(source.resolveSibling("package-info.java")).content().startsWith("/**");
+        }
     }
 
     @Test

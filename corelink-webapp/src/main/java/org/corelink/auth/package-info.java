@@ -1,4 +1,4 @@
-/** Sign-in: roles, sessions, rate limits and the audit log. */
+/** Signs users in with passwords and links, and keeps their sessions. */
 @NullMarked
 package org.corelink.auth;
 

@@ -1,4 +1,4 @@
-/** The cluster as an immutable value, and the difference between two of these values. */
+/** The state of all nodes as an immutable view, with its rows, its columns and the difference between two views. */
 @NullMarked
 package org.corelink.cluster;
 

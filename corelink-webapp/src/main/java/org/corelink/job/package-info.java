@@ -1,12 +1,4 @@
-/**
- * Job records. The node that runs a job writes its one {@link org.corelink.job.JobRecord} from events, and other nodes show copies.
- *
- * <pre>
- * run, process exits, Slurm, GPU samples -&gt; local.JobRecorder -&gt; local.JobJournal
- *                                                 |
- *                                        cluster.JobExchange -&gt; other nodes' cluster.JobTracker
- * </pre>
- */
+/** The {@link org.corelink.job.JobRecord}, which the node that runs a job writes and other nodes copy. */
 @NullMarked
 package org.corelink.job;
 

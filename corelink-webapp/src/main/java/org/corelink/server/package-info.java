@@ -1,4 +1,4 @@
-/** Builds and starts everything that has a thread, a socket or a file: the only place that does. */
+/** Starts Tomcat and all parts of the server, connects them, and stops them. */
 @NullMarked
 package org.corelink.server;
 

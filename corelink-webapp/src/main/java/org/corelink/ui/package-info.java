@@ -1,4 +1,4 @@
-/** A package for each feature of the console. {@link org.corelink.ui.Feature} is what they have in common. */
+/** {@link org.corelink.ui.Feature}, through which a feature adds its pages, endpoints and commands. */
 @NullMarked
 package org.corelink.ui;
 

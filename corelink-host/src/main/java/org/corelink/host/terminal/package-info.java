@@ -1,4 +1,4 @@
-/** Output on the terminal, and the tables of {@code --nodes} and {@code --top}. */
+/** Output on the terminal, clients of the server, and what {@code top} and {@code may-restart} show. */
 @NullMarked
 package org.corelink.host.terminal;
 

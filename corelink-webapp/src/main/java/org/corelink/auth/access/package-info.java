@@ -1,3 +1,4 @@
+/** Roles, API tokens and the audit log. */
 @NullMarked
 package org.corelink.auth.access;
 

@@ -1,4 +1,4 @@
-/** PAM in a process of its own. */
+/** The host's accounts: PAM, in a separate process if the server is root, account lookups, and signals to users' processes. */
 @NullMarked
 package org.corelink.auth.pam;
 

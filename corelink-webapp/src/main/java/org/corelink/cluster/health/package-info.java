@@ -1,4 +1,4 @@
-/** The table of problems, and since when each of them exists. */
+/** The alert types, the conditions that find them on a node, and their texts. */
 @NullMarked
 package org.corelink.cluster.health;
 

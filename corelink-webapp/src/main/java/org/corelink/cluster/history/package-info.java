@@ -1,4 +1,4 @@
-/** Readings and events over time, in memory and on disk. */
+/** Records the cluster's events and recent samples, in memory and on disk. */
 @NullMarked
 package org.corelink.cluster.history;
 

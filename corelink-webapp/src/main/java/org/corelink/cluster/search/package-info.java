@@ -1,4 +1,4 @@
-/** The search language, and which rows and columns a user has chosen. */
+/** The search language for GPUs and jobs, and the rows and columns that a user has chosen. */
 @NullMarked
 package org.corelink.cluster.search;
 

@@ -1,4 +1,4 @@
-/** The manager: its pages, and the commands that administer a console. */
+/** The Admin tab, and the Manager API commands for the server itself. */
 @NullMarked
 package org.corelink.feature.admin;
 

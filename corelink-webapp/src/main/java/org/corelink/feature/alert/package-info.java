@@ -1,4 +1,4 @@
-/** Alerts: rules, messages, and which console sends them. */
+/** The pages and commands for alerts, and the service that runs the packages below it. */
 @NullMarked
 package org.corelink.feature.alert;
 

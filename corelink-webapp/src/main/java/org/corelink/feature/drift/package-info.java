@@ -1,4 +1,4 @@
-/** Finds nodes and cards that differ from their equals. */
+/** Finds nodes and GPUs that differ from their peers. */
 @NullMarked
 package org.corelink.feature.drift;
 

@@ -1,4 +1,4 @@
-/** Incidents and events of the cluster, and the records of cards. */
+/** The History pages: incidents, events and the records of cards. */
 @NullMarked
 package org.corelink.feature.event;
 

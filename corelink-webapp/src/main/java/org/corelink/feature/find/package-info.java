@@ -1,4 +1,4 @@
-/** The search on every page: nodes, people, runs, pages and sections of the manual. */
+/** The Ctrl-K search for nodes, users, jobs, pages and sections of the manual. */
 @NullMarked
 package org.corelink.feature.find;
 

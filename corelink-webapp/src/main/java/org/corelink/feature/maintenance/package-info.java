@@ -1,4 +1,4 @@
-/** Wakes nodes that are off, and finds out when a node was last used. */
+/** Drains nodes, tells whether one is in use, and wakes those that sleep. */
 @NullMarked
 package org.corelink.feature.maintenance;
 

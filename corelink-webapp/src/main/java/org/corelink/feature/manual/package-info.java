@@ -1,3 +1,4 @@
+/** Serves and searches the manual in the web UI. */
 @NullMarked
 package org.corelink.feature.manual;
 

@@ -1,4 +1,4 @@
-/** Served models: which model servers run on the GPUs of the cluster, and whether they are used. */
+/** The Models page: which model servers run, whether they are used, and where a model fits. */
 @NullMarked
 package org.corelink.feature.model;
 

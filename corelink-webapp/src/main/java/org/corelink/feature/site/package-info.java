@@ -1,4 +1,4 @@
-/** Other sites: their consoles are listed in a file, and are asked for their summaries. */
+/** Shows the summaries of other CoreLink clusters. */
 @NullMarked
 package org.corelink.feature.site;
 

@@ -1,4 +1,7 @@
-/** The commands that show the cluster in a terminal, and their tables. The command line uses the same tables for {@code top}. */
+/**
+ * Registers the commands that list things in a terminal or act on jobs, and writes the output of {@code nodes}, {@code status},
+ * {@code models} and {@code gpu-report}.
+ */
 @NullMarked
 package org.corelink.feature.terminal;
 

@@ -1,3 +1,4 @@
+/** The Usage page and its API. */
 @NullMarked
 package org.corelink.feature.usage;
 

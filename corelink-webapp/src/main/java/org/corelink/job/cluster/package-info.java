@@ -1,7 +1,4 @@
-/**
- * The jobs of the whole cluster: copies of other nodes' records, jobs on several nodes, and stalls. Start with
- * {@link org.corelink.job.cluster.JobTracker}.
- */
+/** {@link org.corelink.job.cluster.JobTracker} joins the records of all nodes into jobs, and finds stalls. */
 @NullMarked
 package org.corelink.job.cluster;
 

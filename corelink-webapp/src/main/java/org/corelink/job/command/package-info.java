@@ -1,3 +1,4 @@
+/** The commands {@code jobs}, {@code logs}, {@code wait} and {@code kill}, and the job IDs that they take. */
 @NullMarked
 package org.corelink.job.command;
 

@@ -1,3 +1,4 @@
+/** Starts the parts of the other job packages, and registers their pages, endpoints and commands. */
 @NullMarked
 package org.corelink.job.feature;
 

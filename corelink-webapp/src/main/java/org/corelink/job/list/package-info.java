@@ -1,4 +1,4 @@
-/** Jobs: what is running, how it ended, and what stalls it. A job is a launcher and its workers, on any number of nodes. */
+/** The list of jobs and reservations that the Jobs tab, {@code corelink jobs} and the API share. */
 @NullMarked
 package org.corelink.job.list;
 

@@ -1,6 +1,4 @@
-/**
- * Writes the records of this node's jobs. Start with {@link org.corelink.job.local.JobRecorder}.
- */
+/** {@link org.corelink.job.local.JobRecorder} finds this node's jobs and their results, and stores their records. */
 @NullMarked
 package org.corelink.job.local;
 

@@ -1,3 +1,4 @@
+/** The Jobs tab and the page of one job. */
 @NullMarked
 package org.corelink.job.page;
 

@@ -1,3 +1,4 @@
+/** The server's side of {@code corelink run}: its protocol, its waiting commands, and the choice of a node. */
 @NullMarked
 package org.corelink.job.run;
 

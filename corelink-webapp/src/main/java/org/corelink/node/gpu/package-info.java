@@ -1,4 +1,4 @@
-/** GPUs as the driver reports them: values, the source port, the parsers, and the processes behind them. */
+/** A GPU as a value: its metrics, inventory and processes, and whether it is free. */
 @NullMarked
 package org.corelink.node.gpu;
 

@@ -1,6 +1,6 @@
 /**
- * Reads processes, cgroups, mounts, login sessions and host counters, with one parser per kernel file. What can't be read is unknown: an
- * empty {@code Optional}, NaN or an exception, but never zero.
+ * Reads processes, cgroups, mounts, login sessions and host counters, with one parser per kernel file, and reports what it can't read as
+ * unknown, never as zero.
  */
 @NullMarked
 package org.corelink.node.linux;

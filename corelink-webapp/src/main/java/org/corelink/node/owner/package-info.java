@@ -1,7 +1,4 @@
-/**
- * Runs external programs: each with a time limit, with bounded output, and without a shell. Finds the users of processes
- * and containers.
- */
+/** Finds the user to whom a process, container or pod belongs. */
 @NullMarked
 package org.corelink.node.owner;
 

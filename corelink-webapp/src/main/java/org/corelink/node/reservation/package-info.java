@@ -1,4 +1,4 @@
-/** Reservations of GPUs. The node that has the GPUs decides about them. */
+/** Reservations and the allocations of schedulers, as the values that a node publishes. */
 @NullMarked
 package org.corelink.node.reservation;
 

@@ -1,3 +1,4 @@
+/** The server's settings, from options, the settings file and environment variables. */
 @NullMarked
 package org.corelink.server.config;
 

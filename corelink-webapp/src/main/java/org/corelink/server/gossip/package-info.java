@@ -1,4 +1,4 @@
-/** The gossip node of a console: its identity, keys and peers. */
+/** The server's gossip identity, keys and peers, and the switch to encrypted traffic. */
 @NullMarked
 package org.corelink.server.gossip;
 

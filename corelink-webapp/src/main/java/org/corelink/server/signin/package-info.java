@@ -1,3 +1,4 @@
+/** Connects Tomcat's authentication and sessions to {@code auth}. */
 @NullMarked
 package org.corelink.server.signin;
 

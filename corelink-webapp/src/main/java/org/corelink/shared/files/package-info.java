@@ -1,4 +1,4 @@
-/** Reads the text files in which administrators write settings, and writes the files of CoreLink's data folder. */
+/** Reads, watches and writes settings and state files, with size limits, timeouts and clear errors. */
 @NullMarked
 package org.corelink.shared.files;
 

@@ -1,4 +1,4 @@
-/** Certificates and authorities that this host trusts or presents. */
+/** Certificates and authorities that this node trusts or presents. */
 @NullMarked
 package org.corelink.shared.tls;
 

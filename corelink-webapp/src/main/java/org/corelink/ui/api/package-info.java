@@ -1,7 +1,4 @@
-/**
- * The interfaces for programs: cluster as JSON and CSV, events, metrics. {@link org.corelink.ui.api.Api} maps a request to
- * a response and is pure; the servlets connect it to the container.
- */
+/** The HTTP API's routing, and its endpoints for the cluster, history, streams and metrics. */
 @NullMarked
 package org.corelink.ui.api;
 

@@ -1,4 +1,4 @@
-/** The running parts of the console, which pages, the API, the manager and the features share. */
+/** The server's running parts, which pages, the API and features look up by type. */
 @NullMarked
 package org.corelink.ui.context;
 

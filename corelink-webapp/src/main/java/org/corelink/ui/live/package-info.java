@@ -1,4 +1,4 @@
-/** Live updates of open pages: timing, message and channel. */
+/** Pushes changed cells to open pages. */
 @NullMarked
 package org.corelink.ui.live;
 

@@ -1,4 +1,4 @@
-/** Administration: commands for text, pages and the status report, in the style of the Tomcat manager. */
+/** Declares, checks and runs the commands of the Manager API. */
 @NullMarked
 package org.corelink.ui.manager;
 

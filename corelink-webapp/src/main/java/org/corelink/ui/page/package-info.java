@@ -1,4 +1,4 @@
-/** The backing beans of the pages, and the values they show. Only this package uses {@code FacesContext}. */
+/** What all pages share, such as the frame, assets and time zone, and the About and error pages. */
 @NullMarked
 package org.corelink.ui.page;
 

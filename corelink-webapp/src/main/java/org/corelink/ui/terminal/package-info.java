@@ -1,4 +1,4 @@
-/** The endpoint for commands on this node, which identifies its callers through the kernel. {@code lib/local} is its client. */
+/** The endpoint for commands on this node, which identifies callers through the kernel and has {@code lib/local} as its client. */
 @NullMarked
 package org.corelink.ui.terminal;
 

@@ -1,4 +1,4 @@
-/** The readings of a month by minutes and of a year by hours, on disk. */
+/** Stores metrics on disk, by the minute for a month and by the hour for a year. */
 @NullMarked
 package org.corelink.cluster.history.metric;
 

@@ -1,4 +1,4 @@
-/** The people who have signed in, with their roles and sessions. */
+/** Admin &rsaquo; Users: roles, sessions and sign-in links. */
 @NullMarked
 package org.corelink.feature.admin.users;
 

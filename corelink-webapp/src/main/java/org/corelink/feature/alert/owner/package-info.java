@@ -1,3 +1,4 @@
+/** Notifies users about their own jobs, sweeps and watched searches. */
 @NullMarked
 package org.corelink.feature.alert.owner;
 

@@ -1,3 +1,4 @@
+/** Writes and sends the monthly usage report. */
 @NullMarked
 package org.corelink.feature.alert.report;
 

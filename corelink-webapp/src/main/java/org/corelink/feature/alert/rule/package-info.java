@@ -1,3 +1,4 @@
+/** Applies built-in and custom rules to the cluster, which fires and resolves alerts. */
 @NullMarked
 package org.corelink.feature.alert.rule;
 

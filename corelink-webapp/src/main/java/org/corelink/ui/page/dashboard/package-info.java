@@ -1,3 +1,4 @@
+/** The dashboard: the GPU and node tables, the tiles and the search box. */
 @NullMarked
 package org.corelink.ui.page.dashboard;
 

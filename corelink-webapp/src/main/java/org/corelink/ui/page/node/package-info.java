@@ -1,3 +1,4 @@
+/** The page of one node. */
 @NullMarked
 package org.corelink.ui.page.node;
 
