@@ -142,7 +142,7 @@ class CommandAgreementIT {
         mem>4.2GB          | 3       | sleep
         mem>4.2            | ''      | ''
         pending            | ''      | ''
-        free               | 0 1     | refused
+        free               | 0 1     | ''
         temp>200           | ''      | refused
         gpus>1             | refused | ''
         utl>80             | refused | refused
@@ -160,6 +160,15 @@ class CommandAgreementIT {
         assertThat(page).contains("id=\"fault\"");
         assertThat(page.matches("(?s).*id=\"fault\"[^>]*>[^<].*") ? REFUSED : all(">(paper|sleep)<", page))
                 .isEqualTo(jobs);
+    }
+
+    @Test
+    void wordForGpusGetsItsHintEverywhere() throws Exception {
+        String[] query = {"--get", "--data", "q=power"};
+        assertThat(List.of(bash("jobs power"), corelink(true, "jobs power"), api("jobs", query), http("/jobs", query)))
+                .allSatisfy(reply -> assertThat(reply)
+                        .contains("a job state, and no job has it in its name")
+                        .endsWith("\n0"));
     }
 
     @ParameterizedTest

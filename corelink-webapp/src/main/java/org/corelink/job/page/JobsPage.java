@@ -62,7 +62,6 @@ public class JobsPage {
     private final int layout;
     private final List<Row> rows;
     private String fault = "";
-    private String hint = "";
 
     @Inject
     public JobsPage(Console console, HttpServletRequest request) {
@@ -103,9 +102,7 @@ public class JobsPage {
 
     private JobList search() {
         try {
-            JobList matches = all.search(parameter("q"), request.getRemoteUser(), view);
-            hint = matches.hints().stream().map(text -> text + ".").collect(Collectors.joining(" "));
-            return matches;
+            return all.search(parameter("q"), request.getRemoteUser(), view);
         } catch (IllegalArgumentException e) {
             fault = e.getMessage().replaceFirst("(?<![.?])$", ".");
             return new JobList(all.time(), List.of(), all.unlisted(), period);
@@ -285,9 +282,12 @@ public class JobsPage {
         return order.text();
     }
 
-    /** Why the search is invalid, or may not mean what the reader expects. */
+    public List<String> getHints() {
+        return found.hints();
+    }
+
     public String getFault() {
-        return fault.isEmpty() ? hint : fault;
+        return fault;
     }
 
     public String getBoot() {
