@@ -112,6 +112,25 @@ class LocalCommandsIT {
         }
     }
 
+    /** Only a stand-in for the server can end a reply early. */
+    @Test
+    void longReplyArrivesUnchangedOrNotAtAll() throws Exception {
+        String script = """
+            coproc perl -MIO::Socket::INET -e '
+                $listener = IO::Socket::INET->new(LocalAddr => "127.0.0.9:27104", Listen => 1, ReuseAddr => 1) or die;
+                $| = 1; print "ready\\n"; $/ = "\\0";
+                $client = $listener->accept; <$client>; print $client "server 12345678901 1 9 /\\n"; <$client> for 1 .. 7;
+                print $client "reply 0 5 %d\\n", "note\\n", "\\xc3\\xa4 \\n" x 50000, "\\n\\n"'
+            read -r -u "${COPROC[0]}"
+            LC_ALL=C.UTF-8 corelink drain --port 9 && echo end
+            """;
+        assertThat(asRoot(script.formatted(200_002)))
+                .isEqualTo("corelink: note\n" + "ä \n".repeat(50_000) + "\n\nend\n0");
+        assertThat(asRoot(script.formatted(200_003)))
+                .startsWith("corelink: CoreLink didn't finish its response.")
+                .endsWith("Try again.\n4");
+    }
+
     @Test
     void systemAccountIsToldWhyItHasNoRole() throws Exception {
         assertThat(as("daemon", "corelink nodes"))
