@@ -1,6 +1,7 @@
 package org.corelink.server.signin;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.corelink.auth.SignIn;
 import org.corelink.auth.SignInDialogs;
 import org.corelink.auth.SignInMethod;
 import org.corelink.auth.StepUp;
+import org.corelink.auth.access.AccessRefusal;
 import org.corelink.auth.access.AuditFile;
 import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.access.LastSignIns;
@@ -50,12 +52,16 @@ import org.corelink.shared.StartException;
 import org.corelink.shared.TaskThread;
 import org.corelink.shared.files.BlockingThreads;
 import org.corelink.shared.files.ErrorText;
+import org.corelink.shared.files.LimitException;
+import org.corelink.shared.files.WorkQueue;
 import org.corelink.shared.tls.SiteCertificate;
 import org.corelink.ui.context.Console;
 import org.jspecify.annotations.Nullable;
 
 /** The components of sign-in. They start before the web server and stop after it. */
 public final class LoginService implements AutoCloseable {
+
+    private static final System.Logger LOG = System.getLogger(LoginService.class.getName());
 
     /** Twice in the minute in which a locked account must be out. */
     private static final Duration REVIEW = Duration.ofSeconds(30);
@@ -77,6 +83,7 @@ public final class LoginService implements AutoCloseable {
     private final DisplayLinks displays;
     private final TaskThread reviews = new TaskThread("login-review");
     private final TaskThread groups = new TaskThread("login-groups");
+    private final WorkQueue<String, AccessDecision> checks = new WorkQueue<>("account-check", "account checks");
     private final ExecutorService writer = BlockingThreads.upTo(1, "login-sessions");
 
     private LoginService(AccountCheck accounts, RoleFile roles, ServerConfig config, LinkHosts linkHosts) {
@@ -213,9 +220,25 @@ public final class LoginService implements AutoCloseable {
         return displays;
     }
 
-    /** Blocks while PAM is asked. */
+    /** Blocks while PAM is asked. A user's parallel commands share one check, because PAM only takes a few at a time. */
     public AccessDecision decide(String user) throws InterruptedException {
-        return AccessDecision.ask(accounts, roles, user);
+        try {
+            return checks.get(user, () -> check(user));
+        } catch (InterruptedIOException e) {
+            throw new InterruptedException(e.getMessage());
+        } catch (IOException | LimitException e) {
+            LOG.log(System.Logger.Level.WARNING, "Can't check an account. {0}.", e.getMessage());
+            return new AccessDecision.Denied(AccessRefusal.PAM_UNAVAILABLE);
+        }
+    }
+
+    private AccessDecision check(String user) throws InterruptedIOException {
+        try {
+            return AccessDecision.ask(accounts, roles, user);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for PAM");
+        }
     }
 
     /** Adds the parts that show people and their roles. */
