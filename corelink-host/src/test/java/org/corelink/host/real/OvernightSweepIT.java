@@ -67,6 +67,7 @@ class OvernightSweepIT {
             for user in anna ben admin; do
                 install -d -o $user -m 700 /srv/lan-share/$user/.ssh
                 echo 'StrictHostKeyChecking accept-new' >/srv/lan-share/$user/.ssh/config
+                chown $user /srv/lan-share/$user/.ssh/config
                 install -o $user -m 600 /etc/ssh/test-key /srv/lan-share/$user/.ssh/id_ed25519
             done
             """);
@@ -262,6 +263,24 @@ class OvernightSweepIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", " | cat", " >output 2>&1 </dev/null"})
+    void ctrlCAlsoStopsItOverASharedConnection(String redirection) throws IOException {
+        String name = "shared" + redirection.length();
+        ws1.runAs(
+                "ben",
+                "printf 'ControlMaster auto\\nControlPath /tmp/master-%%u\\nControlPersist 60\\n' >>.ssh/config");
+        try (SshSession ben = ws1.sshWithTerminal("ben")) {
+            ws1.runAs("ben", "corelink run -d --node ws3 true; test -S /tmp/master-ben");
+            ben.type("corelink run --node ws3 --name " + name + " -- sleep 1000" + redirection);
+            await(() -> assertThat(field(jobs(ws3, "name:" + name), "state")).containsExactly("running"));
+            ben.type("\003");
+            await(() -> assertThat(field(jobs(ws3, "name:" + name), "state")).containsExactly("stopped"));
+        } finally {
+            ws1.tryAs("ben", "ssh -O exit ws3; sed -i /Control/d .ssh/config");
+        }
+    }
+
     @Test
     void foregroundJobKeepsItsInputOutputsAndExitCode() throws IOException {
         assertThat(ws1.runAs(
@@ -300,6 +319,122 @@ class OvernightSweepIT {
             ws2.run("systemctl start ssh");
             ws3.run("corelink undrain");
             ws1.runAs("ben", "corelink kill --yes filler");
+            // Naming the node makes it available to other tests again.
+            ws1.runAs("ben", "corelink wait $(corelink run -d --node ws2 true)");
+        }
+    }
+
+    private static long failedLogins(RealHost host) throws IOException {
+        return host.journal("ssh")
+                .lines()
+                .filter(line -> line.contains("closed by authenticating user admin"))
+                .count();
+    }
+
+    @Test
+    void userWithoutAKeyTriesEachNodeOnce() throws IOException {
+        ws1.runAs("admin", "mv .ssh/id_ed25519 key; echo 'BatchMode yes' >>.ssh/config");
+        try {
+            String output = ws1.runAs("admin", """
+                seq 12 | xargs -P 12 -I {} corelink run -d --node any --name keyless sleep 1000
+                for i in {1..48}; do corelink run -d --node any --name keyless sleep 1000; done
+                """);
+            assertThat(output.lines().filter(line -> line.matches("ws1/[0-9]+")))
+                    .hasSize(JOBS);
+            assertThat(output)
+                    .containsOnlyOnce("Skipping ws2. SSH failed.")
+                    .containsOnlyOnce("Skipping ws3. SSH failed.");
+            await(() ->
+                    assertThat(List.of(failedLogins(ws2), failedLogins(ws3))).containsOnly(1L));
+            assertThat(ws1.runAs("admin", "sleep 6; corelink run -d --node any --name keyless true"))
+                    .containsPattern("refused by ws[23], ws[23] in the last 5 minutes");
+
+            assertThat(ws1.tryAs(
+                                    "admin",
+                                    "for i in {1..10}; do corelink run -d --node ws3 true || echo \"exit $?\"; done")
+                            .output())
+                    .contains("SSH to ws3 has just failed twice")
+                    .satisfies(text ->
+                            assertThat(text.lines().filter("exit 4"::equals)).hasSize(10));
+            assertThat(failedLogins(ws3)).isLessThanOrEqualTo(3);
+        } finally {
+            ws1.runAs("admin", "mv key .ssh/id_ed25519; sed -i /BatchMode/d .ssh/config; corelink kill --yes keyless");
+        }
+        ws1.runAs(
+                "admin",
+                "corelink wait $(corelink run -d --node ws2 true); corelink run -d -n 4 --name keyless sleep 1000");
+        try {
+            await(() -> assertThat(ws1.rows("free node:ws2", "gpu")).hasSize(StandInGpus.COUNT));
+            assertThat(ws1.runAs("admin", "corelink run -d --node any true")).containsPattern("ws2/[0-9]+$");
+        } finally {
+            ws1.runAs("admin", "corelink kill --yes keyless");
+        }
+    }
+
+    @Test
+    void jobThatNoNodeCouldRunIsTriedEverywhereOnceItIsCorrected() throws IOException {
+        ws1.runAs("ben", "corelink run -d -n 4 --name filler sleep 1000; echo '#!/bin/sh' >forgotten.sh");
+        try {
+            assertThat(ws1.tryAs("ben", "corelink run -d --node any ./forgotten.sh")
+                            .output())
+                    .contains("Skipping ws2.", "Skipping ws3.", "isn't executable");
+            assertThat(ws1.runAs("ben", "chmod +x forgotten.sh; corelink run -d --node any ./forgotten.sh"))
+                    .matches("ws[23]/[0-9]+");
+        } finally {
+            ws1.runAs("ben", "corelink kill --yes filler");
+        }
+    }
+
+    /** sshd has its default limit for parallel logins, and the account check is as slow as with a remote directory. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "run -d --node ws2 --name many true",
+                "run -d --node any --name many true",
+                "run --node ws2 --name many true",
+                "jobs"
+            })
+    void parallelCommandsAllSucceed(String command) throws IOException {
+        ws1.run("sed -i '1i account optional pam_exec.so quiet /bin/sleep 0.3' /etc/pam.d/common-account");
+        try {
+            ws1.runAs("ben", "seq 32 | xargs -P 32 -I {} corelink " + command);
+        } finally {
+            ws1.run("sed -i /pam_exec/d /etc/pam.d/common-account");
+            await(() -> assertThat(jobs(ws1, "many -finished")).isEmpty());
+        }
+    }
+
+    @Test
+    void bannerIsOnlyShownInATerminal() throws IOException {
+        ws2.run("echo 'Sign in at this link' >/etc/ssh/banner; echo 'Banner /etc/ssh/banner' >>/etc/ssh/sshd_config;"
+                + " systemctl restart ssh");
+        try (SshSession ben = ws1.sshWithTerminal("ben")) {
+            ben.type("corelink run -d --node ws2 true");
+            await(() -> assertThat(ben.output()).containsPattern("(?s)Sign in at this link.*ws2/[0-9]+"));
+            assertThat(ws1.runAs("ben", "corelink run -d --node ws2 true")).matches("ws2/[0-9]+");
+        } finally {
+            ws2.run("sed -i /Banner/d /etc/ssh/sshd_config; systemctl restart ssh");
+        }
+    }
+
+    @Test
+    void namedNodeIsReachedWithoutALocalServer() throws IOException {
+        ws3.run("echo '" + ws2.address() + " ws2' >>/etc/hosts; systemctl stop corelink");
+        try {
+            assertThat(ws3.runAs("ben", "corelink run -d --node ws2 true")).matches("ws2/[0-9]+");
+            assertThat(ws3.runAs("ben", "corelink run --node ws2 hostname")).endsWith("ws2");
+            for (String node : List.of("any", "ws3")) {
+                assertThat(ws3.tryAs("ben", "corelink run -d --node " + node + " true"))
+                        .satisfies(result -> {
+                            assertThat(result.exitCode()).isEqualTo(4);
+                            assertThat(result.output()).contains("CoreLink isn't running on this node");
+                        });
+            }
+        } finally {
+            ws3.restartCoreLink();
+            for (RealHost host : List.of(ws1, ws3)) {
+                await(() -> assertThat(host.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
+            }
         }
     }
 

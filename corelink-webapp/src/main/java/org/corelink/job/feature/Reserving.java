@@ -147,7 +147,7 @@ public final class Reserving implements Feature {
         JobTracker tracker = console.get(JobTracker.class);
         Placement placement = new Placement(
                 console::view, filter -> tracker.records(Instant.now().minusSeconds(60), filter));
-        return Stream.concat(reserving, Stream.of(placement.command())).toList();
+        return Stream.concat(reserving, placement.commands().stream()).toList();
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -30,15 +31,21 @@ import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.shared.Impure;
+import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.LocalCommand;
 import org.corelink.ui.terminal.LocalReply;
+import org.corelink.ui.terminal.LocalRequest;
 import org.corelink.ui.terminal.SshTarget;
 
 /**
- * Chooses the node for {@code corelink run --node}. The command {@code place} takes the caller's process ID, the node or {@code any}, the
- * number of GPUs, the search, and the IDs of nodes that have failed. It prints the node's ID, and for another node its SSH target and IP
- * address. Thread-safe.
+ * Chooses the node for {@code corelink run --node}. Thread-safe.
+ *
+ * <p>The command {@code place} takes the caller's process ID, the node or {@code any}, the number of GPUs, the search, the IDs of nodes
+ * that have failed, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
+ * another node its SSH target and IP address. A line before that can start with {@code note}, and is for the user.
+ *
+ * <p>The command {@code avoid} takes a context, or an empty one for a failed connection, and the IDs of the nodes that refused.
  */
 @Impure
 public final class Placement {
@@ -50,6 +57,9 @@ public final class Placement {
     /** A job's record arrives within this time after its node was chosen. */
     private static final Duration ARRIVAL = Duration.ofSeconds(30);
 
+    /** A user's submissions with shorter pauses are one loop, which needs a note only once. */
+    private static final Duration LOOP_PAUSE = Duration.ofSeconds(5);
+
     private static final int FIXED_ARGUMENTS = 4;
 
     private final Supplier<ClusterView> view;
@@ -60,6 +70,11 @@ public final class Placement {
 
     /** The highest job number of each node that has been compared with those. */
     private final Map<NodeId, Long> seen = new HashMap<>();
+
+    /** When each user last got a node. */
+    private final Map<String, Instant> lastChoices = new HashMap<>();
+
+    private final RefusedNodes refused = new RefusedNodes();
 
     private record Choice(NodeId node, String user, int gpus, Instant time) {}
 
@@ -76,28 +91,100 @@ public final class Placement {
         this.records = records;
     }
 
-    public LocalCommand command() {
-        return LocalCommand.forViewers("place", request -> {
-            List<String> words = request.arguments();
-            if (words.size() < FIXED_ARGUMENTS || !words.get(2).matches("[0-9]{1,4}")) {
-                return LocalReply.notUnderstood();
-            }
-            try {
-                NodeView node = words.get(1).equals(ANY)
-                        ? choose(
-                                request.caller().uid() + "/" + words.getFirst(),
-                                Integer.parseInt(words.get(2)),
-                                search(words.get(3), request.caller().user()),
-                                words.subList(FIXED_ARGUMENTS, words.size()),
-                                Instant.now())
-                        : NodeNames.find(view.get(), words.get(1));
-                return LocalReply.ok(node.id().value()
-                        + (node.self() ? "" : " " + SshTarget.require(node) + " " + SshTarget.address(node)));
-            } catch (CommandException e) {
-                return LocalReply.failure(e.code(), String.valueOf(e.getMessage()))
-                        .withPrintableError();
-            }
-        });
+    public List<LocalCommand> commands() {
+        return List.of(LocalCommand.forViewers("place", this::place), LocalCommand.forViewers("avoid", this::avoid));
+    }
+
+    private LocalReply place(LocalRequest request) {
+        List<String> words = request.arguments();
+        if (words.size() < FIXED_ARGUMENTS || !words.get(2).matches("[0-9]{1,4}")) {
+            return LocalReply.notUnderstood();
+        }
+        try {
+            return LocalReply.ok(
+                    words.get(1).equals(ANY)
+                            ? placeAnywhere(request.caller(), words, Instant.now())
+                            : placeOn(
+                                    NodeNames.find(view.get(), words.get(1)),
+                                    request.caller().user(),
+                                    Instant.now()));
+        } catch (CommandException e) {
+            return LocalReply.failure(e.code(), String.valueOf(e.getMessage())).withPrintableError();
+        }
+    }
+
+    private synchronized LocalReply avoid(LocalRequest request) {
+        List<String> words = request.arguments();
+        view.get().nodes().stream()
+                .map(NodeView::id)
+                .filter(node -> words.stream().skip(1).anyMatch(node.value()::equals))
+                .forEach(node -> refused.add(request.caller().user(), node, words.getFirst(), Instant.now()));
+        return LocalReply.ok("");
+    }
+
+    private synchronized String placeOn(NodeView node, String user, Instant now) throws CommandException {
+        String line = describe(node);
+        if (!refused.retry(user, node.id(), now)) {
+            throw new CommandException(
+                    CommandException.UNAVAILABLE,
+                    "SSH to " + node.name() + " has just failed twice, and more attempts could lock out this node."
+                            + " Check that this works, and try again in " + RefusedNodes.LOGIN_PERIOD.toSeconds()
+                            + " seconds: ssh " + SshTarget.require(node) + " true");
+        }
+        return line;
+    }
+
+    private synchronized String placeAnywhere(Caller caller, List<String> words, Instant now) throws CommandException {
+        List<String> rest = words.subList(FIXED_ARGUMENTS, words.size());
+        List<String> failed =
+                rest.stream().filter(word -> !word.startsWith("/")).toList();
+        String context =
+                rest.stream().filter(word -> word.startsWith("/")).findFirst().orElse(RefusedNodes.ALL_JOBS);
+        int count = Integer.parseInt(words.get(2));
+        GpuSearch search = search(words.get(3), caller.user());
+        String command = caller.uid() + "/" + words.getFirst();
+        pending.remove(command);
+
+        Set<NodeId> avoided = refused.avoided(caller.user(), context, now);
+        List<NodeView> candidates = suitable(count, search).stream()
+                .filter(node -> !failed.contains(node.id().value())
+                        && (node.self() || failed.size() < MAX_FAILED)
+                        && node.maintenance(now).isEmpty())
+                .toList();
+        String note = note(
+                candidates.stream().filter(node -> avoided.contains(node.id())).toList());
+        NodeView best = choose(
+                        candidates.stream()
+                                .filter(node -> !avoided.contains(node.id()))
+                                .toList(),
+                        count,
+                        search,
+                        now)
+                .orElseThrow(() -> new CommandException(
+                        CommandException.NONE_FREE,
+                        failed.isEmpty() && note.isEmpty()
+                                ? "All suitable nodes are in maintenance."
+                                : ("No other node can take the job. Nothing was started. " + note).strip()));
+        pending.put(command, new Choice(best.id(), search.user(), count, now));
+        Instant previous = lastChoices.put(caller.user(), now);
+        boolean isInLoop = previous != null && previous.plus(LOOP_PAUSE).isAfter(now);
+        return (note.isEmpty() || isInLoop ? "" : "note " + note + "\n") + describe(best);
+    }
+
+    private static String describe(NodeView node) throws CommandException {
+        return node.id().value() + (node.self() ? "" : " " + SshTarget.require(node) + " " + SshTarget.address(node));
+    }
+
+    /** Empty without nodes. */
+    private static String note(List<NodeView> avoided) {
+        List<String> names =
+                avoided.stream().flatMap(node -> SshTarget.of(node).stream()).toList();
+        return names.isEmpty()
+                ? ""
+                : "Your jobs were refused by " + String.join(", ", names) + " in the last "
+                        + RefusedNodes.AVOIDED.toMinutes()
+                        + " minutes, so this one isn't tried there. To try again now,"
+                        + " submit a job with --node " + names.getFirst() + ".";
     }
 
     private GpuSearch search(String text, String user) throws CommandException {
@@ -107,16 +194,7 @@ public final class Placement {
         };
     }
 
-    /** The node with the most free GPUs to spare, or else with the shortest queue for its size. */
-    synchronized NodeView choose(String command, int count, GpuSearch search, List<String> failed, Instant now)
-            throws CommandException {
-        Map<NodeId, List<JobPart>> jobs = records
-                .apply(part -> part.record().labels().starter().isRun())
-                .stream()
-                .collect(Collectors.groupingBy(JobPart::node));
-        pending.remove(command);
-        pending.values().removeIf(choice -> choice.time.plus(ARRIVAL).isBefore(now));
-        jobs.values().forEach(this::settle);
+    private List<NodeView> suitable(int count, GpuSearch search) throws CommandException {
         List<NodeView> suitable = view.get().nodes().stream()
                 .filter(node -> isTrusted(node) && search.possible(node) >= count)
                 .toList();
@@ -127,20 +205,21 @@ public final class Placement {
                             + " that can match. Other nodes only count if they're online, up to date and in the same"
                             + " encrypted cluster.");
         }
-        NodeView best = suitable.stream()
-                .filter(node -> !failed.contains(node.id().value())
-                        && (node.self() || failed.size() < MAX_FAILED)
-                        && node.maintenance(now).isEmpty())
+        return suitable;
+    }
+
+    /** The node with the most free GPUs to spare, or else with the shortest queue for its size. */
+    private Optional<NodeView> choose(List<NodeView> nodes, int count, GpuSearch search, Instant now) {
+        Map<NodeId, List<JobPart>> jobs = records
+                .apply(part -> part.record().labels().starter().isRun())
+                .stream()
+                .collect(Collectors.groupingBy(JobPart::node));
+        pending.values().removeIf(choice -> choice.time.plus(ARRIVAL).isBefore(now));
+        jobs.values().forEach(this::settle);
+        return nodes.stream()
                 .map(node -> load(node, jobs.getOrDefault(node.id(), List.of()), count, search))
                 .max(Comparator.comparingDouble(Load::rank).thenComparing(load -> load.node.self()))
-                .orElseThrow(() -> new CommandException(
-                        CommandException.NONE_FREE,
-                        failed.isEmpty()
-                                ? "All suitable nodes are in maintenance."
-                                : "No other node can take the job. Nothing was started."))
-                .node;
-        pending.put(command, new Choice(best.id(), search.user(), count, now));
-        return best;
+                .map(Load::node);
     }
 
     /** Only nodes of an encrypted cluster share their records, and only those that do can take a job over SSH. */
