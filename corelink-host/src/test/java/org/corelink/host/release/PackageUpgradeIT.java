@@ -47,7 +47,7 @@ class PackageUpgradeIT {
             tree "$work/$1/opt/corelink" 1
             mkdir "$work/$1/DEBIAN"
             # The scripts of older packages create the links.
-            grep -q 'ln -s' corelink-host/src/test/resources/former-packages/"$1"/postinst \\
+            grep -q 'ln -s.* /usr/bin/' corelink-host/src/test/resources/former-packages/"$1"/postinst \\
                 || for link in bin/corelink share/man/man1/corelink.1 share/bash-completion/completions/corelink; do
                     mkdir -p "$work/$1/usr/${link%/*}"
                     ln -s "/opt/corelink/$link" "$work/$1/usr/$link"
