@@ -14,7 +14,10 @@ import java.util.List;
 final class Line {
     private static final String ROOT = "org.corelink.";
 
-    /** From left to right. A station is a package with its sub-packages, or a class. */
+    /**
+     * From left to right. A station is a package with its sub-packages, or a class. In the gossip library, the values of its API come first,
+     * then its parts, and then the class that puts them together.
+     */
     private static final List<String> STATIONS = List.of("""
         shared shared.text shared.files shared.tls
         gossip gossip.format gossip.protocol gossip.identity gossip.net gossip.GossipNode
