@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param uptimeSeconds of its node at the time
  */
 public record Exit(JobState state, @Nullable ExitReason reason, long uptimeSeconds) {
+    /** A shell reports a signal as its number plus this. */
+    public static final int SIGNAL_OFFSET = 128;
+
     public static final ExitReason SUCCESS = new ExitReason.Code(0);
 
     /**

@@ -2,6 +2,7 @@ package org.corelink.job;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
@@ -65,6 +66,17 @@ public record JobFindings(
         public String explain() {
             return describe() + " " + advice();
         }
+
+        /** For the job's log. */
+        public String warning() {
+            return "Warning about this job: " + explain();
+        }
+    }
+
+    /** What follows a result in a sentence: {@code " (disk full)"}, {@code ", but train.py exited with 3"} or nothing. */
+    public static String afterResult(Optional<FailureCause> failure, Optional<Crash> crash) {
+        return failure.map(cause -> " (" + cause.describe() + ")").orElse("")
+                + crash.map(each -> ", but " + each.describe()).orElse("");
     }
 
     public JobFindings with(@Nullable FailureCause other) {

@@ -3,6 +3,7 @@ package org.corelink.host.cli;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import org.corelink.cluster.search.JobQuery;
 import org.corelink.host.certificates.CertificateStore.StoreException;
@@ -43,19 +44,15 @@ final class JobsCommand extends ClusterCommand {
         } catch (CommandException e) {
             throw invalid(String.valueOf(e.getMessage()));
         }
-        // Servers of earlier releases refuse a period.
-        Map<String, String> parameters = options.period() == JobPeriod.HOUR
-                        || (options.form() == JobsOptions.Form.TERMINAL && options.isUsualPeriod())
-                ? Map.of("q", search)
-                : Map.of("q", search, "period", options.period().key());
+        Map<String, String> parameters = new HashMap<>(Map.of("q", search));
         if (options.since() != null) {
-            parameters = Map.of(
-                    "q",
-                    search,
-                    "period",
-                    options.period().key(),
-                    "since",
-                    options.since().toString());
+            parameters.put("since", options.since().toString());
+        }
+        // Servers of earlier releases refuse a period.
+        if (options.since() != null
+                || (options.period() != JobPeriod.HOUR
+                        && (options.form() != JobsOptions.Form.TERMINAL || !options.isUsualPeriod()))) {
+            parameters.put("period", options.period().key());
         }
         ClusterSource source = new ClusterAccess(context).open(port.number);
         try (var _ = source.client()) {

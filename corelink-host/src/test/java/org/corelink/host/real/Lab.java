@@ -47,6 +47,15 @@ final class Lab {
         }
     }
 
+    /** The host emails job owners, and its own mail server writes those emails to {@code /root/mail}. */
+    static void collectEmail(RealHost host) throws IOException {
+        host.install("smtp");
+        host.startService(
+                "smtp", "sh -c 'exec /usr/bin/python3 -u -m aiosmtpd --nosetuid --listen 127.0.0.1:2525 >/root/mail'");
+        host.run("cd /var/lib/corelink/data/" + host.name()
+                + "; umask 077; echo 'user-mail {user}@lab.example smtp=127.0.0.1:2525' >alerts");
+    }
+
     /** Puts the package of a release at {@code /root/former.deb} on each host, and this build's at {@code /root/current.deb}. */
     static void providePackages(List<RealHost> hosts, String commit, String version, Path directory)
             throws IOException, InterruptedException {

@@ -91,11 +91,7 @@ class MorningAfterIT {
             host.startCoreLink();
         }
         Lab.encrypt(hosts);
-        ws1.install("smtp");
-        ws1.startService(
-                "smtp", "sh -c 'exec /usr/bin/python3 -u -m aiosmtpd --nosetuid --listen 127.0.0.1:2525 >/root/mail'");
-        ws1.run("cd /var/lib/corelink/data/ws1; umask 077; echo 'user-mail {user}@lab.example smtp=127.0.0.1:2525'"
-                + " >alerts");
+        Lab.collectEmail(ws1);
         await(() -> assertThat(ws1.rows("free", "node")).hasSize(2 * StandInGpus.COUNT));
         await(() -> assertThat(ws1.api("jobs").path("unlistedNodes")).isEmpty());
         ws1.runAs("anna", "mkdir sweep");

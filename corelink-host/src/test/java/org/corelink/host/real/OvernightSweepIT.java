@@ -67,11 +67,7 @@ class OvernightSweepIT {
             host.startCoreLink();
         }
         Lab.encrypt(hosts);
-        ws1.install("smtp");
-        ws1.startService(
-                "smtp", "sh -c 'exec /usr/bin/python3 -u -m aiosmtpd --nosetuid --listen 127.0.0.1:2525 >/root/mail'");
-        ws1.run("cd /var/lib/corelink/data/ws1; umask 077; echo 'user-mail {user}@lab.example smtp=127.0.0.1:2525'"
-                + " >alerts");
+        Lab.collectEmail(ws1);
         for (RealHost host : List.of(ws1, ws2, ws3)) {
             await(() -> assertThat(host.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
             await(() -> assertThat(host.api("jobs").path("unlistedNodes")).isEmpty());

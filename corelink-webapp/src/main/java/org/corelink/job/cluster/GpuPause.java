@@ -43,6 +43,15 @@ public record GpuPause(NodeId node, String host, int gpu, String user, long firs
         return now.isBefore(end);
     }
 
+    /** The GPUs of a node that are paused for a user now, in order. */
+    public static List<Integer> gpus(List<GpuPause> pauses, String user, NodeId node, Instant now) {
+        return pauses.stream()
+                .filter(pause -> pause.isActive(now) && pause.user.equals(user) && pause.node.equals(node))
+                .map(GpuPause::gpu)
+                .sorted()
+                .toList();
+    }
+
     /** For its user. */
     public String explain(Function<Instant, String> clock) {
         return "GPU " + gpu + " on " + host + " gets none of your detached jobs until " + clock.apply(end)

@@ -82,12 +82,12 @@ public record JobStatus(
                 ? ""
                 : (!job.hasStarted() && result.isLost() ? "lost from the queue because " : "")
                         + result.describe()
-                        + failureCause()
-                                .map(cause -> " (" + cause.describe() + ")")
-                                .orElse("")
-                        + hiddenCrash()
-                                .map(crash -> ", but " + crash.describe())
-                                .orElse("");
+                        + findingsText();
+    }
+
+    /** See {@link JobFindings#afterResult}. */
+    public String findingsText() {
+        return JobFindings.afterResult(failureCause(), hiddenCrash());
     }
 
     /** Why it has failed, according to its log. On several nodes, the others only lose their connection to the first that fails. */

@@ -29,10 +29,9 @@ final class JobDetail {
     /** {@code "ws2/17 (train.py) failed: exit code 1"}. */
     static String outcome(JobEntry entry) {
         JobStatus status = Objects.requireNonNull(entry.status());
-        String result = status.hiddenCrash().isPresent() ? "" : status.resultText();
+        String result = entry.facts().isResultUnknown() ? "result unknown" : status.resultText();
         return StyledLine.printable(entry.facts().shortId() + " (" + entry.name() + ") " + entry.stateText()
-                + (result.isEmpty() ? "" : ": " + (entry.facts().isResultUnknown() ? "result unknown" : result))
-                + status.hiddenCrash().map(crash -> ", but " + crash.describe()).orElse(""));
+                + (status.hiddenCrash().isPresent() || result.isEmpty() ? status.findingsText() : ": " + result));
     }
 
     /** {@code command} is empty if the reader may not see it. */

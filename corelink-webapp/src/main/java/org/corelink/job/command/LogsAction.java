@@ -79,9 +79,7 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         }
         if (!record.isOver()) {
             // At its end, the log gets them.
-            record.findings()
-                    .conflicts()
-                    .forEach(conflict -> steps.warn("Warning about this job: " + conflict.explain()));
+            record.findings().conflicts().forEach(conflict -> steps.warn(conflict.warning()));
         }
         return steps.log(
                         log,

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.corelink.cluster.NodeView;
+import org.corelink.job.Exit;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
@@ -32,7 +33,6 @@ import org.corelink.ui.terminal.SshTarget;
 /** One call of {@code corelink wait}. It reports the first jobs that are over, and has the client ask again for the rest. */
 @Impure
 public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResults sweeps) {
-    private static final int OF_SIGNAL = 128;
 
     /** A job that was just submitted to another node is listed here within this time. */
     private static final Duration ARRIVAL = Duration.ofSeconds(2);
@@ -179,9 +179,10 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
     static int exitCode(JobResult result) {
         return switch (result.exit()) {
             case ExitReason.Code(int code) when code != 0 || result.state() == JobState.FINISHED -> code;
-            case ExitReason.Signal(int signal) -> OF_SIGNAL + signal;
-            case ExitReason.OutOfMemory _ -> OF_SIGNAL + SIGKILL;
-            case ExitReason.KernelError(String message) when KernelLog.isOomKill(message) -> OF_SIGNAL + SIGKILL;
+            case ExitReason.Signal(int signal) -> Exit.SIGNAL_OFFSET + signal;
+            case ExitReason.OutOfMemory _ -> Exit.SIGNAL_OFFSET + SIGKILL;
+            case ExitReason.KernelError(String message)
+            when KernelLog.isOomKill(message) -> Exit.SIGNAL_OFFSET + SIGKILL;
             case null, default -> CommandException.NO_EXIT_CODE;
         };
     }

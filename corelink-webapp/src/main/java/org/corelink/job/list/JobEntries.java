@@ -215,14 +215,9 @@ public final class JobEntries {
     }
 
     private String paused(Job job, List<GpuPause> pauses) {
-        List<Integer> gpus = pauses.stream()
-                .filter(pause -> pause.isActive(now)
-                        && job.isDetached()
-                        && pause.user().equals(job.user())
-                        && pause.node().equals(job.parts().getFirst().node()))
-                .map(GpuPause::gpu)
-                .sorted()
-                .toList();
+        List<Integer> gpus = job.isDetached()
+                ? GpuPause.gpus(pauses, job.user(), job.parts().getFirst().node(), now)
+                : List.of();
         return gpus.isEmpty()
                 ? ""
                 : Reservation.names(gpus) + (gpus.size() == 1 ? " is" : " are") + " paused for " + job.user()

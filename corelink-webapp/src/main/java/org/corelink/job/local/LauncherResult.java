@@ -22,7 +22,6 @@ final class LauncherResult {
 
     private static final int SIGINT = 2;
     private static final int SIGTERM = 15;
-    private static final int OF_SHELL = 128;
 
     private LauncherResult() {}
 
@@ -45,7 +44,7 @@ final class LauncherResult {
         }
         // A shell reports the OOM killer's signal as exit code 137.
         Optional<Exit> reported = recent.stream().filter(Exit::isKernelReport).findFirst();
-        if (reported.isPresent() && (launcher.reason() == null || launcher.isCode(OF_SHELL + SIGKILL))) {
+        if (reported.isPresent() && (launcher.reason() == null || launcher.isCode(Exit.SIGNAL_OFFSET + SIGKILL))) {
             return new Exit(JobState.FAILED, reported.get().reason(), end);
         }
         if (launcher.reason() == null) {

@@ -305,12 +305,9 @@ public final class Placement {
 
     /** The node's GPUs that could match, but are paused for the user. */
     static List<Gpu> paused(List<GpuPause> pauses, NodeView node, GpuSearch search, Instant now) {
+        List<Integer> indexes = GpuPause.gpus(pauses, search.user(), node.id(), now);
         return node.state().gpus().stream()
-                .filter(gpu -> pauses.stream()
-                        .anyMatch(pause -> pause.isActive(now)
-                                && pause.node().equals(node.id())
-                                && pause.gpu() == gpu.index()
-                                && pause.user().equals(search.user())))
+                .filter(gpu -> indexes.contains(gpu.index()))
                 .filter(gpu -> search.couldMatch(node, gpu))
                 .toList();
     }

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.corelink.job.Exit;
 import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
 import org.corelink.job.JobRecord;
@@ -22,9 +23,6 @@ import org.corelink.ui.terminal.LocalConnection;
 /** Serves the requests of {@code lib/runner}. */
 @Impure
 record RunnerService(DetachedQueue queue, JobRecorder recorder) {
-    /** A shell adds this to the number of a signal. */
-    private static final int OF_SIGNAL = 128;
-
     private static final int MAX_SIGNAL = 64;
 
     /** An uncaught C++ exception raises it, as in NCCL's watchdog. */
@@ -95,7 +93,9 @@ record RunnerService(DetachedQueue queue, JobRecorder recorder) {
     private void exit(QueueMessage message, RunningProcess client, LocalConnection connection)
             throws IOException, CommandException {
         int code = (int) Math.min(RunService.MAX_EXIT_CODE, message.number("code"));
-        boolean isSignal = code > OF_SIGNAL && code <= OF_SIGNAL + MAX_SIGNAL && code != OF_SIGNAL + SIGABRT;
+        boolean isSignal = code > Exit.SIGNAL_OFFSET
+                && code <= Exit.SIGNAL_OFFSET + MAX_SIGNAL
+                && code != Exit.SIGNAL_OFFSET + SIGABRT;
         LogEnd log = code == 0 ? LogEnd.NONE : LogEnd.of(message.text("text"), !isSignal);
         Optional<JobRecord> job = recorder.onReport(client, code, Duration.ofSeconds(message.number("uptime")), log);
         if (job.isPresent()) {
@@ -112,7 +112,7 @@ record RunnerService(DetachedQueue queue, JobRecorder recorder) {
     /** The runner adds it to the log. */
     private static List<String> advice(JobFindings findings) {
         return Stream.concat(
-                        findings.conflicts().stream().map(conflict -> "Warning about this job: " + conflict.explain()),
+                        findings.conflicts().stream().map(JobFindings.Conflict::warning),
                         Stream.ofNullable(findings.failure())
                                 .filter(failure -> failure.kind() == FailureCause.Kind.PORT_IN_USE)
                                 .map(_ -> "Jobs that run side by side need different ports. For torchrun, add"

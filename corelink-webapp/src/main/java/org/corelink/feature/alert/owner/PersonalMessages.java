@@ -347,18 +347,12 @@ public record PersonalMessages(
                                 : "\nSubmit it again."))
                 .orElse(
                         result.isKnown()
-                                ? "Result: " + result.describe()
-                                        + ended.hiddenCrash()
-                                                .map(crash -> ", but " + crash.describe())
-                                                .orElse("") + "."
+                                ? "Result: " + result.describe() + ended.findingsText() + "."
                                 : "Its result is unknown. Check the job's log.");
         return ofRun(
                 run,
                 "ended",
-                "Your " + run.name() + " " + verb
-                        + ended.hiddenCrash()
-                                .map(crash -> ", but " + crash.describe())
-                                .orElse(""),
+                "Your " + run.name() + " " + verb + ended.findingsText(),
                 story + " and " + verb + " " + time(result.time()) + ".\n" + outcome
                         + (run.shortId().isEmpty() ? "" : "\nJob ID: " + run.shortId())
                         + (run.isDetached() ? "\nIts log: corelink logs " + ShellWord.of(run.shortId()) : "")

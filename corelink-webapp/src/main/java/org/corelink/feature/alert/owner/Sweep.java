@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.job.FailureCause;
+import org.corelink.job.JobFindings;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
@@ -142,8 +143,7 @@ record Sweep(List<JobPart> jobs, Set<String> ids) {
     private static String line(JobPart job) {
         JobRecord record = job.record();
         return job.shortId() + " " + record.labels().name() + ": " + result(job).describe()
-                + record.failure().map(cause -> " (" + cause.describe() + ")").orElse("")
-                + record.hiddenCrash().map(crash -> ", but " + crash.describe()).orElse("")
+                + JobFindings.afterResult(record.failure(), record.hiddenCrash())
                 + (record.start() == null && result(job).isKnown() ? " (never started)" : "") + "\n";
     }
 }
