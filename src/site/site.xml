@@ -39,6 +39,7 @@
       <item name="Access" href="access.html"/>
       <item name="Alerts and notifications" href="alerts.html"/>
       <item name="Maintain nodes" href="maintenance.html"/>
+      <item name="Move to Slurm" href="slurm.html"/>
       <item name="Slurm and Kubernetes" href="schedulers.html"/>
       <item name="Upgrades and backups" href="upgrade.html"/>
       <item name="Troubleshooting" href="troubleshooting.html"/>

@@ -1,7 +1,8 @@
 # shellcheck shell=bash
 # Installs and unpacks what the tests and benchmarks need beside a JDK and Maven. To be sourced, after prerequisites.sh.
 
-readonly GUEST_PACKAGES="linux-image-cloud-amd64 tiny-initramfs systemd-sysv udev dbus dbus-user-session openssh-server sudo curl procps iproute2 python3-minimal gcc libc6-dev"
+readonly GUEST_PACKAGES="linux-image-cloud-amd64 tiny-initramfs systemd-sysv udev dbus dbus-user-session openssh-server sudo curl procps iproute2 python3-minimal gcc libc6-dev\
+ slurmctld slurmd slurm-client munge"
 
 # What the system tests need.
 need_test_tools() {

@@ -121,7 +121,13 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** The reservations of the GPU. Jobs and pods can share one. */
     public List<Reservation> reservations() {
-        return gpu == null ? List.of() : node.state().host().reservations().on(gpu.index());
+        List<Reservation> all =
+                gpu == null ? List.of() : node.state().host().reservations().on(gpu.index());
+        return all.isEmpty()
+                ? all
+                : all.stream()
+                        .filter(each -> each.scheduler() != Reservation.Scheduler.CLOSED)
+                        .toList();
     }
 
     /** For whom the GPU is reserved, each once. */

@@ -79,6 +79,16 @@ public record JobLabels(
         return new JobLabels(starter, user, false, name, name, slurmJob, null, requestedGpus, "", null);
     }
 
+    /** Whether {@code corelink run -d} has handed it to Slurm. */
+    public boolean isHandedToSlurm() {
+        return starter.isRun() && !slurmJob.isEmpty();
+    }
+
+    /** Whether it is a Slurm job, and not just a process on the GPUs of one. */
+    public boolean isSlurmJob() {
+        return starter != Starter.OTHER && !slurmJob.isEmpty();
+    }
+
     public JobLabels withUser(String other, boolean isGuess) {
         return new JobLabels(starter, other, isGuess, name, program, slurmJob, group, requestedGpus, formerId, stored);
     }

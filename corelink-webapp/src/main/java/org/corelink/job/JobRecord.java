@@ -148,6 +148,11 @@ public record JobRecord(
                 && (stored == null || !stored.survivesReboot());
     }
 
+    /** Whether it's an allocation of Slurm in which no process has used a GPU. */
+    public boolean isUnusedAllocation() {
+        return labels.starter() == JobLabels.Starter.SLURM && gpus.stream().noneMatch(GpuUse::wasUsed);
+    }
+
     public JobRecord with(JobLabels other) {
         return new JobRecord(number, other, submitted, start, gpus, processes, result, summary, command, findings);
     }

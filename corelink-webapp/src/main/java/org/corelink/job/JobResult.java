@@ -97,7 +97,7 @@ public record JobResult(
 
     /** Whether the job ended together with its node or its runner. */
     public boolean isLost() {
-        return cause == Cause.RUNNER_LOST || boot().isPresent();
+        return cause == Cause.RUNNER_LOST || cause == Cause.NODE_FAILURE || boot().isPresent();
     }
 
     public boolean isKnown() {

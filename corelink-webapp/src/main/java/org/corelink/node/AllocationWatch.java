@@ -14,13 +14,11 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.corelink.node.exec.ChildProcess;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.kubernetes.PodGpus;
 import org.corelink.node.reservation.AllocationSource;
 import org.corelink.node.reservation.Allocations;
 import org.corelink.node.reservation.Reservation;
-import org.corelink.node.slurm.SlurmJobs;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
 import org.corelink.shared.files.ErrorText;
@@ -72,9 +70,8 @@ public final class AllocationWatch implements AutoCloseable {
      * @param gpus the latest sample of this node's GPUs
      * @param onChange called on a polling thread after each change
      */
-    public static AllocationWatch start(Supplier<List<Gpu>> gpus, Runnable onChange) {
+    public static AllocationWatch start(AllocationSource slurm, Supplier<List<Gpu>> gpus, Runnable onChange) {
         Path root = Path.of("/");
-        SlurmJobs slurm = new SlurmJobs(root, System.getenv(), ChildProcess::run, InstantSource.system());
         AllocationWatch watch =
                 new AllocationWatch(List.of(slurm, new PodGpus(root, InstantSource.system())), gpus, onChange);
         watch.pollers.forEach(poller -> poller.thread.repeat(poller.task, INTERVAL, poller::tick));

@@ -78,6 +78,7 @@ record Features(List<Feature> all) {
                 console,
                 config.data(),
                 recorder,
+                config.settings().queue(),
                 config.settings().queueOrder(),
                 user -> accounts.decide(user).roles(),
                 new RunnerUnit(LocalWiring.launch(config) == Launch.SERVICE, accounts),

@@ -12,6 +12,7 @@ import org.corelink.feature.terminal.ServerFacts.Launch;
 import org.corelink.feature.terminal.TerminalFeature;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.kill.JobKiller;
+import org.corelink.job.slurm.SlurmListing;
 import org.corelink.server.config.BrowserAccess;
 import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.Impure;
@@ -62,6 +63,7 @@ final class LocalWiring {
                         () -> console.get(AlertService.class).list(),
                         () -> console.get(CardStore.class).records(),
                         () -> console.get(JobTracker.class),
+                        console.get(SlurmListing.class),
                         console.get(JobKiller.class),
                         request -> console.get(Api.class).answer(request)));
     }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.gossip.Mode;
@@ -27,13 +28,17 @@ import org.corelink.host.machine.Prerequisites;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.host.terminal.ConsoleReport;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.job.QueueEngine;
 import org.corelink.node.exec.Command;
 import org.corelink.node.exec.ProgramResult;
 import org.corelink.node.linux.HostCounters;
+import org.corelink.node.slurm.SlurmJobs;
 import org.corelink.server.config.GossipSettings;
 import org.corelink.server.gossip.StoredMode;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.StartException;
+import org.corelink.shared.files.FileErrors;
+import org.corelink.ui.terminal.LocalReply;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -178,8 +183,23 @@ final class CheckCommand extends HostCommand {
         List<Finding> findings =
                 new ArrayList<>(Prerequisites.forContainer(isRunning ? facts.withNode() : facts, requirements));
         findings.add(results);
+        slurm(context).ifPresent(findings::add);
         findings.addAll(cluster);
         return findings;
+    }
+
+    /** Empty unless Slurm runs jobs on this node. */
+    private Optional<Finding> slurm(CommandContext context) throws InterruptedException {
+        try {
+            if (!SlurmJobs.ofHost().hasNodeDaemon()) {
+                return Optional.empty();
+            }
+        } catch (IOException e) {
+            return Optional.of(new Finding(
+                    Severity.WARN, "Slurm", "Can't look for slurmd: " + FileErrors.describe(e) + ".", "", List.of()));
+        }
+        LocalReply engine = new ClusterAccess(context).local(null).call("queue-engine", List.of());
+        return Optional.of(Prerequisites.slurm(engine.output().strip().equals(QueueEngine.SLURM.name())));
     }
 
     private static void print(Finding finding, Terminal terminal) {

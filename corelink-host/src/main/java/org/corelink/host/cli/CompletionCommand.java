@@ -151,6 +151,7 @@ final class CompletionCommand extends HostCommand {
             case "--tls-min" -> "1.2 1.3";
             case "--export" -> "all none";
             case "--people" -> "yes no";
+            case "--queue" -> "builtin slurm";
             case "--queue-order" -> "fair fifo";
             case "--login-links" -> "auto yes no";
             case "--interface" -> ":interface";

@@ -61,6 +61,16 @@ public final class Prerequisites {
                 ExitStatuses.ADVICE);
     }
 
+    /** For a node on which slurmd runs. */
+    public static Finding slurm(boolean hasOurJobs) {
+        return hasOurJobs
+                ? Finding.ok("Slurm", "corelink run hands its jobs to Slurm")
+                : Finding.warn(
+                        "Slurm",
+                        "Slurm doesn't know about the jobs of corelink run, and can give their GPUs to others.",
+                        "Add 'queue = slurm' to /etc/corelink.conf, and restart CoreLink.");
+    }
+
     /** Whether one of {@code findings} prevents CoreLink from running. */
     public static boolean isBlocked(List<Finding> findings) {
         return findings.stream().anyMatch(finding -> finding.severity() == Severity.FAIL);

@@ -52,7 +52,8 @@ final class GuestHost implements HostShell, AutoCloseable {
         host.write(
                 "/etc/systemd/network/lan.network",
                 "[Match]\nName=eth0\n[Network]\nLinkLocalAddressing=no\nAddress=" + ADDRESS + "/24\n");
-        host.run("systemctl enable systemd-networkd; systemctl mask timers.target getty.target e2scrub_reap");
+        host.run("systemctl enable systemd-networkd; systemctl mask timers.target getty.target e2scrub_reap; systemctl"
+                + " disable munge slurmctld slurmd");
         host.addAccountsAndGpus();
         host.installCoreLink();
         outside("""

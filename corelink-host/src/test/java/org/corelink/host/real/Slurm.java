@@ -41,6 +41,10 @@ final class Slurm {
     /** Installs and starts Slurm. See {@link #restart} for the arguments. */
     static Slurm start(RealHost host, boolean constrainDevices, String... settings) throws IOException {
         host.install("slurm");
+        return startInstalled(host, constrainDevices, settings);
+    }
+
+    static Slurm startInstalled(RealHost host, boolean constrainDevices, String... settings) throws IOException {
         host.write("/etc/slurm/gres.conf", "Name=gpu File=/dev/nvidia[0-3]\nName=shard Count=8\n");
         host.run("systemctl start munge");
         Slurm slurm = new Slurm(host);
@@ -63,6 +67,12 @@ final class Slurm {
         await(() -> assertThat(host.run("sinfo --noheader --format=%T"))
                 .as("%s", host.journal("slurm*"))
                 .isEqualTo("idle"));
+    }
+
+    /** Sets CoreLink's {@code queue}, and restarts it. */
+    void setQueue(String engine) throws IOException {
+        host.run("sed -i '/^queue =/d' /etc/corelink.conf; echo 'queue = " + engine + "' >>/etc/corelink.conf");
+        host.restartCoreLink();
     }
 
     /** Submits a batch job, such as {@code --gres=gpu:2 --wrap 'sleep 600'}, and returns its id once it runs. */

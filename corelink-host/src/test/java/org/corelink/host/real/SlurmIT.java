@@ -124,6 +124,73 @@ class SlurmIT {
         assertMatchesSlurm(3);
     }
 
+    @ParameterizedTest(name = "ConstrainDevices={0}")
+    @ValueSource(booleans = {true, false})
+    void runStaysOnTheGpusOfItsAllocation(boolean constrainDevices) throws IOException {
+        configure(constrainDevices, "");
+        slurm.sbatch("ben", "--gres=gpu:2" + SCRIPT);
+        host.write("/home/anna/pack", """
+            #!/bin/bash
+            show='echo $0 $CUDA_VISIBLE_DEVICES; until [ -e release ]; do sleep 0.2; done'
+            export CUDA_VISIBLE_DEVICES=0
+            corelink run -n 2 -- corelink run -n 2 -- sh -c 'echo both $CUDA_VISIBLE_DEVICES'
+            corelink run -n 3 -- true; echo three $?
+            first=$(corelink run -d --node any -- sh -c "$show" detached)
+            second=$(corelink run -d -- sh -c "$show" detached)
+            corelink run --no-wait -- true; echo full $?
+            corelink run -- sh -c 'echo waited $CUDA_VISIBLE_DEVICES' &
+            corelink kill $second >/dev/null; wait; touch release
+            corelink wait $first >/dev/null; echo result $?
+            corelink logs $first; corelink logs $second
+            """);
+
+        String output = host.runAs(
+                "anna",
+                "rm -f release; sbatch --quiet --wait --gres=gpu:2 --output=packed pack; grep -v ^corelink: packed");
+
+        List<String> gpus = constrainDevices ? List.of("0", "1") : List.of("2", "3");
+        assertThat(output.lines())
+                .containsExactly(
+                        "both " + String.join(",", gpus),
+                        "three 6",
+                        "full 7",
+                        "waited " + gpus.getLast(),
+                        "result 0",
+                        "detached " + gpus.getFirst(),
+                        "detached " + gpus.getLast());
+    }
+
+    @Test
+    void runKnowsWhetherItIsInAnAllocation() throws IOException {
+        String step = "corelink run -- sh -c 'echo step=$SLURM_STEP_ID' 2>&1";
+        assertThat(host.runAs("anna", "salloc --quiet --gres=gpu:1 " + step)).isEqualTo("step=0");
+        assertThat(host.runAs("anna", "SLURM_JOB_ID=99999 " + step))
+                .contains("Slurm manages the GPUs on gpu1")
+                .endsWith("step=");
+        for (String options : List.of("", "-d")) {
+            assertThat(host.tryAs("anna", "CUDA_VISIBLE_DEVICES=0 srun corelink run " + options + " -- true")
+                            .exitCode())
+                    .isEqualTo(6);
+        }
+        assertThat(host.runAs("anna", "corelink reserve 1 --for 1h; corelink release"))
+                .contains("doesn't know about this reservation");
+    }
+
+    @Test
+    void aDrainedNodeHasNoFreeGpus() throws IOException {
+        host.run("scontrol update NodeName=gpu1 State=DRAIN Reason=repair");
+        try {
+            checks.assertNoneFree();
+            assertThat(host.tryAs("anna", "corelink run --no-wait -- true").output())
+                    .contains("Slurm: node is drained");
+            assertThat(host.tryAs("anna", "corelink reserve 1 --for 1h").exitCode())
+                    .isNotZero();
+        } finally {
+            host.run("scontrol update NodeName=gpu1 State=RESUME");
+        }
+        checks.assertHeld(List.of());
+    }
+
     @Test
     void aBatchJobHoldsItsGpusUntilItEnds() throws IOException {
         String job = slurm.sbatch("anna", "--gres=gpu:2 --time=30" + SCRIPT);

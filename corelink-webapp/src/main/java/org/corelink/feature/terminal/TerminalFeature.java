@@ -1,7 +1,9 @@
 package org.corelink.feature.terminal;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +24,8 @@ import org.corelink.job.command.RerunAction;
 import org.corelink.job.command.SweepResults;
 import org.corelink.job.command.WaitAction;
 import org.corelink.job.kill.JobKiller;
+import org.corelink.job.slurm.SlurmListing;
+import org.corelink.shared.Impure;
 import org.corelink.shared.JsonObject;
 import org.corelink.ui.Feature;
 import org.corelink.ui.api.ApiRequest;
@@ -30,6 +34,7 @@ import org.corelink.ui.api.Snapshot;
 import org.corelink.ui.table.Listing;
 import org.corelink.ui.table.TerminalSyntax;
 import org.corelink.ui.table.TextTable;
+import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.CommandArguments;
 import org.corelink.ui.terminal.CommandException;
@@ -39,6 +44,7 @@ import org.corelink.ui.terminal.LocalReply;
 import org.corelink.ui.terminal.LocalRequest;
 
 /** The local commands that read the state of the cluster. */
+@Impure
 public final class TerminalFeature implements Feature {
     private static final int OK = 200;
     private static final int MAX_MAINTENANCE_NOTES = 5;
@@ -53,6 +59,7 @@ public final class TerminalFeature implements Feature {
             Supplier<AlertList> alerts,
             Supplier<CardRecords> cards,
             Supplier<JobTracker> jobs,
+            SlurmListing slurm,
             JobKiller killer,
             Function<ApiRequest, ApiResponse> api) {}
 
@@ -73,28 +80,39 @@ public final class TerminalFeature implements Feature {
                         (request, arguments) -> nodes(request, NodesOptions.of(arguments, true))),
                 LocalCommand.forViewers(
                         TerminalSyntax.JOBS,
-                        (request, arguments) -> new JobsAction(jobs(request), arguments, request.terminal()).run()),
+                        (request, arguments) ->
+                                new JobsAction(jobs(request, arguments), arguments, request.terminal()).run()),
                 LocalCommand.forAnyone(
                         JobSyntax.LOGS,
-                        (request, arguments) ->
-                                new LogsAction(jobs(request), arguments, sources.killer()::runProcesses).run()),
+                        (request, arguments) -> new LogsAction(
+                                        jobs(request, arguments), arguments, sources.killer()::runProcesses)
+                                .run()),
                 LocalCommand.forAnyone(
-                        JobSyntax.WAIT, (request, arguments) -> new WaitAction(jobs(request), arguments, sweeps).run()),
+                        JobSyntax.WAIT,
+                        (request, arguments) -> new WaitAction(jobs(request, arguments), arguments, sweeps).run()),
                 LocalCommand.forAnyone(
                         JobSyntax.KILL,
-                        (request, arguments) ->
-                                new KillAction(jobs(request), sources.killer(), arguments, request.terminal()).run()),
+                        (request, arguments) -> new KillAction(
+                                        jobs(request, arguments), sources.killer(), arguments, request.terminal())
+                                .run()),
                 LocalCommand.forAnyone(
                         JobSyntax.RERUN,
-                        (request, arguments) -> new RerunAction(jobs(request), arguments, request.terminal()).run()),
+                        (request, arguments) ->
+                                new RerunAction(jobs(request, arguments), arguments, request.terminal()).run()),
                 LocalCommand.forViewers(TerminalSyntax.MODELS, this::models),
                 LocalCommand.forViewers("status", this::status),
                 LocalCommand.forViewers("gpu-report", this::gpuReport),
                 LocalCommand.forViewers("api", this::api));
     }
 
-    private JobLookup jobs(LocalRequest request) {
-        return JobLookup.of(sources.jobs().get(), sources.snapshots().get().view(), request.caller());
+    private JobLookup jobs(LocalRequest request, CommandArguments arguments) {
+        // Commands that wait can share Slurm's response.
+        Instant now = Instant.now();
+        Instant listed = ClientSteps.since(arguments)
+                .map(since -> Collections.max(List.of(since, now.minusSeconds(1))))
+                .orElse(now);
+        return JobLookup.of(
+                sources.jobs().get(), sources.snapshots().get().view(), request.caller(), sources.slurm(), listed);
     }
 
     private LocalReply models(LocalRequest request, CommandArguments arguments) {

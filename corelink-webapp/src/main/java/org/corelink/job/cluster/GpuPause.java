@@ -64,6 +64,7 @@ public record GpuPause(NodeId node, String host, int gpu, String user, long firs
     public static boolean isQuickFailure(JobRecord job) {
         JobResult result = job.result();
         return job.labels().starter() == JobLabels.Starter.DETACHED
+                && !job.labels().isHandedToSlurm()
                 && result != null
                 && result.state() == JobState.FAILED
                 && result.cause() == JobResult.Cause.EXIT

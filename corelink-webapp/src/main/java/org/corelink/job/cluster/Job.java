@@ -145,7 +145,7 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
 
     /** How many GPUs it has, had or needs. */
     public int gpuCount() {
-        return hasStarted() ? gpus.size() : labels().requestedGpus();
+        return hasStarted() && !gpus.isEmpty() ? gpus.size() : labels().requestedGpus();
     }
 
     Stream<JobRecord> records() {

@@ -44,7 +44,7 @@ final class JobGrouping {
     /** What the records of a job have in common; null for a job on its own. */
     static @Nullable Object key(JobRecord record) {
         JobLabels labels = record.labels();
-        if (labels.starter() == JobLabels.Starter.SLURM && !labels.slurmJob().isEmpty()) {
+        if (labels.isSlurmJob()) {
             return List.of(labels.user(), labels.slurmJob());
         }
         if (labels.group() != null) {

@@ -10,6 +10,18 @@ import org.corelink.job.JobRecord;
  * @param lastOnline when this node last saw that one online
  */
 public record JobPart(NodeId node, String host, JobRecord record, Instant lastOnline) {
+    /** Stands in for the node of a job that is only known from Slurm's own list. */
+    public static final NodeId SLURM = new NodeId("slurm-job");
+
+    /** {@code "slurm/4711"}. */
+    public static String slurmId(String slurmJob) {
+        return "slurm/" + slurmJob;
+    }
+
+    public boolean isOnlyInSlurm() {
+        return node.equals(SLURM);
+    }
+
     /** The same on all nodes. */
     public String id() {
         return record.labels().formerId().isEmpty()
@@ -17,12 +29,22 @@ public record JobPart(NodeId node, String host, JobRecord record, Instant lastOn
                 : record.labels().formerId();
     }
 
-    /** {@code "ws2/17"}; empty on a node of a release without records. */
+    /** {@code "ws2/17"}, or the ID with which it was submitted to Slurm; empty on a node of a release without records. */
     public String shortId() {
-        return record.number() == 0 ? "" : host + "/" + record.number();
+        return isOnlyInSlurm() || record.labels().isHandedToSlurm()
+                ? slurmId(record.labels().slurmJob())
+                : idOnNode();
+    }
+
+    private String idOnNode() {
+        return record.number() == 0 || isOnlyInSlurm() ? "" : host + "/" + record.number();
     }
 
     public boolean hasId(String id) {
-        return !id.isEmpty() && (id().equals(id) || shortId().equals(id));
+        return !id.isEmpty()
+                && (id().equals(id)
+                        || idOnNode().equals(id)
+                        || (record.labels().isSlurmJob()
+                                && slurmId(record.labels().slurmJob()).equals(id)));
     }
 }

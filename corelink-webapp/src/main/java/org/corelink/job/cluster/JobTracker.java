@@ -18,7 +18,6 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
-import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
@@ -209,9 +208,7 @@ public final class JobTracker {
                 .map(part -> nodes.get(part.node()))
                 .anyMatch(node -> node != null && node.isAlive());
 
-        if (job.records()
-                .allMatch(record -> record.labels().starter() == JobLabels.Starter.SLURM
-                        && record.gpus().stream().noneMatch(JobRecord.GpuUse::wasUsed))) {
+        if (job.records().allMatch(JobRecord::isUnusedAllocation)) {
             return Optional.empty();
         }
         if (isSample || (isOnline && watch.isNew())) {

@@ -44,7 +44,7 @@ final class JobDetail {
         detail.add("Slurm job", job.jobId());
         detail.add(
                 "GPUs",
-                !job.hasStarted()
+                job.gpus().isEmpty()
                         ? job.gpuCount() + " on " + entry.placeText()
                         : entry.places().stream()
                                 .map(place -> place.host() + ":" + place.gpuList())

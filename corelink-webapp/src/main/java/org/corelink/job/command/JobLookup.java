@@ -29,6 +29,9 @@ import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.reservation.NodeNames;
+import org.corelink.job.slurm.SlurmListing;
+import org.corelink.job.slurm.SlurmLookup;
+import org.corelink.node.slurm.SlurmRow;
 import org.corelink.shared.Impure;
 import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.terminal.Caller;
@@ -38,20 +41,36 @@ import org.corelink.ui.terminal.CommandSyntax;
 
 /** Finds the jobs that the caller of a local command names. */
 @Impure
-public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Instant now) {
+public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Instant now, SlurmLookup slurm) {
     private static final Pattern ID = Pattern.compile("(?:([^/\\s,]++)/)?([0-9]{1,18})");
+    /** The longer prefix is for a cluster that has a node named slurm. */
+    private static final Pattern SLURM_ID = Pattern.compile("(?i)slurm(-job)?/(" + SlurmRow.ID + ")");
 
-    /** Also finds a job that was submitted just now. */
-    public static JobLookup of(JobTracker tracker, ClusterView view, Caller caller) {
+    /** Also finds a job that was submitted just now. Slurm's list is at least as new as {@code listed}. */
+    public static JobLookup of(
+            JobTracker tracker, ClusterView view, Caller caller, SlurmListing slurm, Instant listed) {
         Instant now = Instant.now();
         tracker.refresh(view, new Moment(now, System.nanoTime()));
-        return new JobLookup(tracker, view, caller, now);
+        SlurmLookup.Reader reader = new SlurmLookup.Reader(
+                caller.user(),
+                caller.isRoot(),
+                caller.mayView() ? null : view.self().map(NodeView::id).orElse(JobPart.SLURM));
+        return new JobLookup(tracker, view, caller, now, SlurmLookup.since(listed, slurm, tracker, view, reader));
+    }
+
+    /** The same with the newest records. */
+    JobLookup refreshed() {
+        Instant later = Instant.now();
+        tracker.refresh(view, new Moment(later, System.nanoTime()));
+        return new JobLookup(tracker, view, caller, later, slurm.withNewRecords());
     }
 
     /** Whether there are words, and all are IDs such as {@code 17} and {@code ws2/17}. */
     public static boolean areIds(List<String> words) {
         return !split(words).isEmpty()
-                && split(words).stream().allMatch(word -> ID.matcher(word).matches());
+                && split(words).stream()
+                        .allMatch(word -> ID.matcher(word).matches()
+                                || SLURM_ID.matcher(word).matches());
     }
 
     /** {@code "$(cat ids)"} is one word with several lines. */
@@ -71,33 +90,50 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
     /** Reads words that {@link #areIds}. Refuses an unknown node, an unknown job of this node, and a number that means two jobs. */
     public List<JobId> resolve(List<String> words) throws CommandException {
         List<JobId> ids = new ArrayList<>();
-        List<JobPart> slurm = tracker.records(
-                now.minus(JobTracker.RECENT),
-                part -> !part.record().labels().slurmJob().isEmpty());
         Set<JobId> own = ownIds();
         for (String word : split(words)) {
-            List<JobId> meanings = meanings(word, own, slurm);
-            if (meanings.size() > 1) {
+            List<JobId> meanings = meanings(word, own);
+            if (meanings.size() > 1 && !meanings.getFirst().isInSlurm()) {
                 throw CommandException.usage(word + " is both job " + name(meanings.getFirst()) + " and Slurm's job "
-                        + word + ", which is " + name(meanings.get(1)) + ". Use one of these IDs.");
+                        + (word.contains("/") ? JobPart.SLURM.value() + "/" : "slurm/")
+                        + meanings.get(1).number() + ". Use one of these IDs.");
             }
             if (meanings.isEmpty()) {
                 int slash = word.indexOf('/');
+                requireSlurmsList();
                 throw unknown(slash < 0 ? self() : node(word.substring(0, slash)), word.substring(slash + 1));
             }
-            ids.add(meanings.getFirst());
+            ids.addAll(meanings);
         }
         return ids.stream().distinct().toList();
     }
 
-    /** The jobs that an ID can mean. Another node may not have such a job. */
+    /** The same for a command that changes jobs. It also refuses a number for which Slurm may have a job, too. */
+    List<JobId> resolveExactly(List<String> words) throws CommandException {
+        List<JobId> ids = resolve(words);
+        Optional<String> number =
+                split(words).stream().filter(word -> !word.contains("/")).findFirst();
+        if (number.isPresent() && slurm.failure().isPresent()) {
+            throw new CommandException(
+                    CommandException.UNAVAILABLE,
+                    number.get() + " can also be one of Slurm's jobs, so write " + self().name() + "/" + number.get()
+                            + " or slurm/" + number.get() + ". "
+                            + slurm.failure().get());
+        }
+        return ids;
+    }
+
+    /** With {@code queue = slurm}, a search would miss the waiting jobs without it. */
+    void requireSlurmsList() throws CommandException {
+        if (slurm.isEngine() && slurm.failure().isPresent()) {
+            throw new CommandException(
+                    CommandException.UNAVAILABLE, slurm.failure().get());
+        }
+    }
+
+    /** The jobs that an ID can mean: that of a node, and then Slurm's. Another node may not have such a job, and Slurm may have forgotten it. */
     public List<JobId> meanings(String word) throws CommandException {
-        return meanings(
-                word,
-                ownIds(),
-                tracker.records(
-                        now.minus(JobTracker.RECENT),
-                        part -> part.record().labels().slurmJob().equals(word)));
+        return meanings(word, ownIds());
     }
 
     private Set<JobId> ownIds() throws CommandException {
@@ -107,23 +143,76 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
                 .collect(Collectors.toSet());
     }
 
-    private List<JobId> meanings(String word, Set<JobId> own, List<JobPart> slurm) throws CommandException {
+    private List<JobId> meanings(String word, Set<JobId> own) throws CommandException {
+        Matcher ofSlurm = SLURM_ID.matcher(word);
+        if (ofSlurm.matches()) {
+            return slurmMeanings(ofSlurm.group(2), ofSlurm.group(1) == null);
+        }
         Matcher parts = ID.matcher(word);
         if (!parts.matches()) {
             return List.of();
         }
         NodeView node = parts.group(1) == null ? self() : node(parts.group(1));
         JobId id = new JobId(node.id(), Long.parseLong(parts.group(2)));
-        List<JobId> ofSlurm = slurm.stream()
-                .filter(part -> caller.mayView()
-                        && part.record().number() > 0
-                        && part.record().labels().slurmJob().equals(word))
-                .map(JobId::of)
+        boolean isOfNode = id.number() > 0 && (!node.self() || own.contains(id));
+        List<JobId> inSlurm = parts.group(1) == null ? recentInSlurm(word) : List.of();
+        return Stream.concat(
+                        Stream.of(id).filter(_ -> isOfNode && !locate(inSlurm).contains(id)), inSlurm.stream())
+                .toList();
+    }
+
+    /** A number alone only means a job that Slurm still lists, or that has ended within the last hour. */
+    private List<JobId> recentInSlurm(String number) {
+        List<String> ids = SlurmRow.ID.matcher(number).matches() ? slurm.listed(number) : List.of();
+        return (ids.isEmpty() && slurm.hasRecord(number, now.minus(JobTracker.RECENT)) ? List.of(number) : ids)
+                .stream().map(JobId::inSlurm).toList();
+    }
+
+    /** An array's number means all its tasks. */
+    private List<JobId> slurmMeanings(String id, boolean mayBeOfNode) {
+        boolean isKnown = slurm.find(id).isPresent();
+        List<String> ids = isKnown || slurm.listed(id).isEmpty() ? List.of(id) : slurm.listed(id);
+        List<JobId> ofNode = view.nodes().stream()
+                .filter(node -> mayBeOfNode && node.name().equalsIgnoreCase("slurm") && id.matches("[0-9]++"))
+                .map(node -> new JobId(node.id(), Long.parseLong(id)))
+                .filter(each -> !slurm.isPresent() || records(List.of(each)).containsKey(each))
                 .toList();
         return Stream.concat(
-                        Stream.of(id).filter(_ -> id.number() > 0 && (!node.self() || own.contains(id))),
-                        ofSlurm.stream().limit(ofSlurm.contains(id) ? 0 : 1))
+                        ofNode.stream(),
+                        ids.stream().filter(_ -> isKnown || ofNode.isEmpty()).map(JobId::inSlurm))
                 .toList();
+    }
+
+    /** Replaces each ID of Slurm by that of the job's record, if it has one. */
+    List<JobId> locate(List<JobId> ids) {
+        return ids.stream()
+                .map(id -> id.isInSlurm()
+                        ? slurm.find(id.slurmJob()).map(JobId::of).orElse(id)
+                        : id)
+                .distinct()
+                .toList();
+    }
+
+    static CommandException noJobFile(JobId id) {
+        return new CommandException(
+                CommandException.FAILED,
+                "The files of " + JobPart.slurmId(id.slurmJob())
+                        + " aren't in your home directory on this node. Run the command as its owner, where it was"
+                        + " submitted.");
+    }
+
+    /** For an ID of Slurm about which nothing is known. */
+    CommandException unknownToSlurm(JobId id) {
+        return slurm.failure()
+                .map(failure -> new CommandException(
+                        CommandException.UNAVAILABLE, "No node has a record of " + name(id) + ". " + failure))
+                .orElseGet(() -> CommandException.usage(
+                        slurm.isPresent()
+                                ? "Slurm doesn't list job " + id.slurmJob()
+                                        + ", and no node has a record of it. To list your jobs: corelink jobs --all"
+                                        + " mine"
+                                : "Slurm doesn't run on this node, and no node has a record of its job " + id.slurmJob()
+                                        + ". Run the command on one of Slurm's nodes."));
     }
 
     /** An account without a role can run jobs, but not see the cluster. */
@@ -147,14 +236,16 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
         }
         return split(words).stream()
                 .map(word -> word.split("/", 2))
-                .map(parts -> new JobId(new NodeId(parts[0]), Long.parseLong(parts[1])))
+                .map(parts -> parts[0].equals(JobPart.SLURM.value()) || !parts[1].matches("[0-9]++")
+                        ? JobId.inSlurm(parts[1])
+                        : new JobId(new NodeId(parts[0]), Long.parseLong(parts[1])))
                 .toList();
     }
 
     /** An SSH alias can lead to another node than the one with that name. */
     public void requireOwnNode(List<JobId> ids) throws CommandException {
         for (JobId id : ids) {
-            if (!isHere(id)) {
+            if (!isHere(id) && !id.isInSlurm()) {
                 throw new CommandException(
                         CommandException.FAILED,
                         "SSH has connected to " + self().name()
@@ -174,7 +265,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
     void forward(
             List<JobId> ids, CommandSyntax command, Function<List<JobId>, List<String>> arguments, ClientSteps steps) {
         ids.stream()
-                .filter(id -> !isHere(id))
+                .filter(id -> !isHere(id) && !id.isInSlurm())
                 .collect(Collectors.groupingBy(JobId::node, LinkedHashMap::new, Collectors.toList()))
                 .forEach((node, ofNode) -> {
                     try {
@@ -191,16 +282,28 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
 
     /** {@code "ws2/17"}. */
     public String name(JobId id) {
-        return view.node(id.node()).map(NodeView::name).orElse(id.node().value()) + "/" + id.number();
+        return id.isInSlurm()
+                ? JobPart.slurmId(id.slurmJob())
+                : view.node(id.node()).map(NodeView::name).orElse(id.node().value()) + "/" + id.number();
+    }
+
+    /** The ID that lists show for this record. */
+    String name(JobId id, JobRecord record) {
+        return record.labels().isHandedToSlurm()
+                ? JobPart.slurmId(record.labels().slurmJob())
+                : name(id);
     }
 
     /** The records that this node has of these jobs. Those of earlier releases all have the number 0, so no ID means them. */
     public Map<JobId, JobRecord> records(Collection<JobId> ids) {
         Set<JobId> wanted = Set.copyOf(ids);
-        return tracker
-                .records(Instant.MIN, part -> part.record().number() > 0 && wanted.contains(JobId.of(part)))
-                .stream()
-                .collect(Collectors.toMap(JobId::of, JobPart::record));
+        Map<JobId, JobRecord> records = new HashMap<>();
+        tracker.records(Instant.MIN, part -> part.record().number() > 0 && wanted.contains(JobId.of(part)))
+                .forEach(part -> records.put(JobId.of(part), part.record()));
+        wanted.stream()
+                .filter(JobId::isInSlurm)
+                .forEach(id -> slurm.find(id.slurmJob()).ifPresent(part -> records.put(id, part.record())));
+        return records;
     }
 
     /** The record of a job of this node. */
@@ -213,7 +316,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
         Map<JobId, JobRecord> records = records(ids);
         for (JobId id : ids) {
             if (!records.containsKey(id)) {
-                throw unknown(self(), id.number());
+                throw id.isInSlurm() ? unknownToSlurm(id) : unknown(self(), id.number());
             }
         }
         return ids.stream().map(id -> Objects.requireNonNull(records.get(id))).toList();
@@ -233,7 +336,13 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
                         && job.result()
                                 .noticed()
                                 .isBefore(now.minus(JobTracker.RECENT).minusSeconds(60)));
-        return JobList.of(tracker, jobs, hasOld ? JobPeriod.ALL : JobPeriod.HOUR, view, now);
+        return JobList.of(tracker, jobs, hasOld ? JobPeriod.ALL : JobPeriod.HOUR, view, now)
+                .with(
+                        slurm.unrecorded(ids.stream()
+                                .filter(JobId::isInSlurm)
+                                .map(JobId::slurmJob)
+                                .toList()),
+                        view);
     }
 
     /** The rows of a list by the IDs of their parts. */
@@ -254,7 +363,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
 
     /** The jobs of a period, with those that have ended in it. */
     public JobList list(JobPeriod period) {
-        return JobList.of(tracker, period, view, now);
+        return JobList.of(tracker, period, view, now).with(slurm, view);
     }
 
     /** The entries that match a search. A word that is the ID of a job means only that job. See {@link JobWords} for {@code isStrict}. */
@@ -268,7 +377,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
 
     private List<String> shortIds(String word) {
         try {
-            return ID.matcher(word).matches()
+            return areIds(List.of(word))
                     ? meanings(word).stream().map(this::name).toList()
                     : List.of();
         } catch (CommandException e) {
@@ -300,12 +409,13 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
             throw CommandException.usage(
                     "One of the arguments is empty, so the search could match too many jobs. Check your variables.");
         }
+        requireSlurmsList();
         JobList found = filter(list, String.join(" ", words), isStrict);
         if (!found.hints().isEmpty()) {
             throw CommandException.usage(found.hints().getFirst());
         }
         return found.filter(entry -> caller.mayView()
-                || (entry.isOf(caller.user()) && ids(entry).stream().anyMatch(this::isHere)));
+                || (entry.isOf(caller.user()) && ids(entry).stream().anyMatch(id -> isHere(id) || id.isInSlurm())));
     }
 
     public boolean isCallers(JobRecord record) {

@@ -41,7 +41,7 @@ public final class JobSyntax {
             "Print a job's log, or without an ID the container's",
             "Only jobs of corelink run -d have a log. Logs on other nodes are read over SSH. --json prints the log's"
                     + " path.",
-            new Operands("ID", false, "A job, such as 17 or ws2/17."),
+            new Operands("ID", false, "A job, such as 17, ws2/17 or slurm/4711."),
             List.of(FOLLOW, TAIL, JSON, FORWARDED, ClientSteps.SINCE),
             List.of("corelink logs 17", "corelink logs -f --tail 20 ws2/17"));
 

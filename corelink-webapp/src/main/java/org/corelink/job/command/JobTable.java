@@ -145,9 +145,11 @@ public final class JobTable {
                         TreeMap::new,
                         Collectors.mapping(UnlistedNode::host, Collectors.toList())));
         return hosts.entrySet().stream()
-                .map(group -> "Note: Jobs on " + names(group.getValue()) + " may be missing. "
-                        + group.getKey().text()
-                        + (group.getKey() == UnlistedNode.Reason.UNREADABLE ? "" : " Run this command there."))
+                .map(group -> group.getKey() == UnlistedNode.Reason.SLURM
+                        ? "Note: " + group.getKey().text()
+                        : "Note: Jobs on " + names(group.getValue()) + " may be missing. "
+                                + group.getKey().text()
+                                + (group.getKey() == UnlistedNode.Reason.UNREADABLE ? "" : " Run this command there."))
                 .toList();
     }
 

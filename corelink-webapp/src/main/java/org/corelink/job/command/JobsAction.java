@@ -51,7 +51,7 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
     public LocalReply run() throws CommandException {
         JobsOptions options = JobsOptions.of(arguments, terminal, jobs.now());
         String search = TerminalSyntax.search(arguments);
-        List<JobId> ids = ids(search);
+        List<JobId> ids = jobs.locate(ids(search));
         if (ids.size() == 1) {
             return one(ids.getFirst(), options);
         }
@@ -73,6 +73,9 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
                     found.entries().isEmpty()
                             ? jobs.adviceOnNames(List.of(search)).strip()
                             : "");
+        }
+        if (ids.isEmpty() && jobs.slurm().isEngine()) {
+            jobs.slurm().failure().ifPresent(notes::add);
         }
         notes.removeIf(String::isEmpty);
         return new LocalReply(0, text(found, search, !ids.isEmpty(), options), String.join("\n", notes));
@@ -97,6 +100,7 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
                 .filter(entry -> entry.queue() != null && entry.isOf(user))
                 .flatMap(entry -> Stream.ofNullable(entry.status()))
                 .map(status -> status.job().parts().getFirst())
+                .filter(part -> !part.isOnlyInSlurm())
                 .toList();
         List<GpuPause> pauses = jobs.tracker().pauses();
         return Stream.concat(
@@ -161,7 +165,9 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
                         ? JobDetail.lines(entry, jobs.command(entry), new TerminalTime(jobs.now(), terminal.zone()))
                         : text(list, "", true, options).lines().toList())
                 .orElse(List.of());
-        NodeView node = NodeNames.find(jobs.view(), id.node().value());
+        NodeView node = id.isInSlurm()
+                ? jobs.self()
+                : NodeNames.find(jobs.view(), id.node().value());
         if (node.self() && known.isEmpty()) {
             var _ = jobs.require(id);
             throw new CommandException(
@@ -219,6 +225,11 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
                                 || status.job().parts().stream().anyMatch(part -> shown.contains(part.record())))
                         .toList();
         JobList list = JobList.of(jobs.tracker(), listed, JobPeriod.DAY, jobs.view(), jobs.now())
+                .with(jobs.slurm(), jobs.view())
+                .filter(entry -> entry.status() == null
+                        || entry.group() != JobEntry.State.FINISHED
+                        || !entry.status().job().parts().getFirst().isOnlyInSlurm()
+                        || entry.isOf(user))
                 .search("", user, jobs.view());
         Map<String, Integer> queued = new HashMap<>();
         JobList rows = list.filter(

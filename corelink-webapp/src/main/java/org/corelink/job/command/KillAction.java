@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.kill.JobKiller;
 import org.corelink.job.list.JobEntry;
@@ -44,7 +45,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         if (String.join("", words).isBlank()) {
             throw CommandException.usage("Name the jobs to kill, such as 17, ws2/17 or mine queued.");
         }
-        return JobLookup.areIds(words) ? kill(jobs.resolve(words)) : search(words);
+        return JobLookup.areIds(words) ? kill(jobs.resolveExactly(words)) : search(words);
     }
 
     private LocalReply search(List<String> words) throws CommandException, InterruptedException {
@@ -72,7 +73,9 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         return steps.next(passOn(ids)).reply();
     }
 
-    private LocalReply kill(List<JobId> named) throws CommandException, InterruptedException {
+    private LocalReply kill(List<JobId> ids) throws CommandException, InterruptedException {
+        SlurmKill inSlurm = SlurmKill.of(jobs, ids);
+        List<JobId> named = inSlurm.others();
         var _ = jobs.require(named.stream().filter(jobs::isHere).toList());
         Map<JobId, JobEntry> entries = JobLookup.byId(jobs.listWith(named));
         boolean isForwarded = arguments.has(CommandSyntax.FORWARDED);
@@ -91,15 +94,19 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         if (!own.stream().allMatch(entries::containsKey)) {
             throw new CommandException(
                     CommandException.FAILED,
-                    "CoreLink is still starting, or Slurm manages the job. Try again, or use scancel.");
+                    "CoreLink is still starting, or Slurm manages the job. Try again, or use its ID in Slurm, such as"
+                            + " slurm/4711.");
         }
         ClientSteps steps = new ClientSteps();
         Set<JobId> refused = killer.kill(here, jobs.caller(), arguments.has(JobSyntax.FORCE), steps).stream()
                 .flatMap(job -> job.parts().stream())
                 .map(JobId::of)
                 .collect(Collectors.toSet());
-        List<JobId> awaited = own.stream().filter(id -> !refused.contains(id)).toList();
+        List<JobId> awaited = Stream.concat(
+                        own.stream().filter(id -> !refused.contains(id)), inSlurm.jobs().keySet().stream())
+                .toList();
         jobs.forward(all, JobSyntax.KILL, this::passOn, steps);
+        inSlurm.cancel(arguments.has(JobSyntax.FORCE), steps);
         return (awaited.isEmpty() ? steps : steps.again(jobs.now(), jobs.now(), passOn(awaited))).reply();
     }
 
@@ -108,45 +115,54 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
     }
 
     /** Waits for the jobs of this node to end, and says what became of them. */
-    private LocalReply report(List<JobId> ids, Instant since) throws CommandException {
-        jobs.requireOwnNode(ids);
+    private LocalReply report(List<JobId> named, Instant since) throws CommandException {
+        jobs.requireOwnNode(named);
+        List<JobId> ids = jobs.locate(named);
         List<JobRecord> records = jobs.require(ids);
         if (!jobs.caller().mayView() && !records.stream().allMatch(jobs::isCallers)) {
             throw new CommandException(CommandException.FAILED, "You need a CoreLink role to see other users' jobs.");
         }
         ClientSteps steps = new ClientSteps();
         if (!records.stream().allMatch(JobRecord::isOver) && jobs.now().isBefore(since.plus(EXIT_TIMEOUT))) {
-            return steps.again(since, jobs.now(), passOn(ids)).reply();
+            return steps.again(since, jobs.now(), passOn(named)).reply();
         }
         Map<JobId, JobEntry> entries = JobLookup.byId(jobs.listWith(ids));
         for (int i = 0; i < ids.size(); i++) {
             JobRecord record = records.get(i);
             JobEntry entry = entries.get(ids.get(i));
-            String job = jobs.name(ids.get(i)) + " (" + record.labels().name() + ")";
+            String id = jobs.name(ids.get(i), record);
+            String job = id + " (" + record.labels().name() + ")";
             if (arguments.has(CommandSyntax.JSON) && entry != null) {
                 steps.print(List.of(JobListJson.line(entry, jobs.view())));
             } else if (record.result() != null) {
-                steps.print(List.of(StyledLine.printable(ended(job, record.result(), since))));
+                steps.print(List.of(StyledLine.printable(ended(job, record, since))));
             }
             if (record.isQueued()) {
                 steps.warn(job + " is cancelled, and leaves the queue when its command responds again.");
             } else if (!record.isOver()) {
                 steps.warn(job + " is still running. "
-                                + (arguments.has(JobSyntax.FORCE)
-                                        ? "It may be stuck in the GPU driver or on a file server."
-                                        : "It may be saving its work. To stop it now: corelink kill --force "
-                                                + ShellWord.of(jobs.name(ids.get(i)))))
+                                + (record.labels().isSlurmJob()
+                                        ? "Slurm will send SIGKILL, by default 30 seconds after the first kill."
+                                        : arguments.has(JobSyntax.FORCE)
+                                                ? "It may be stuck in the GPU driver or on a file server."
+                                                : "It may be saving its work. To stop it now: corelink kill --force "
+                                                        + ShellWord.of(id)))
                         .exitCode(CommandException.FAILED);
             }
         }
         return steps.reply();
     }
 
-    private static String ended(String job, JobResult result, Instant since) {
-        if (result.noticed().isBefore(since)
-                || (result.cause() != JobResult.Cause.KILLED && result.cause() != JobResult.Cause.CANCELLED)) {
+    private static String ended(String job, JobRecord record, Instant since) {
+        JobResult result = Objects.requireNonNull(record.result());
+        // Slurm doesn't count a job as cancelled if SIGKILL has ended it first.
+        boolean isKilled = result.cause() == JobResult.Cause.KILLED
+                || result.cause() == JobResult.Cause.CANCELLED
+                || (record.labels().isSlurmJob() && result.state() == JobState.STOPPED);
+        if (result.noticed().isBefore(since) || !isKilled) {
             return job + " had already ended. Result: " + result.describe() + ".";
         }
-        return (result.cause() == JobResult.Cause.CANCELLED ? "Cancelled " : "Killed ") + job + ".";
+        return (result.cause() == JobResult.Cause.CANCELLED && record.start() == null ? "Cancelled " : "Killed ") + job
+                + ".";
     }
 }

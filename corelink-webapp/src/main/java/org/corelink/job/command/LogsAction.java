@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
@@ -31,9 +33,10 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
             throw CommandException.usage("--tail needs a number of lines, such as 20.");
         }
         Optional<Instant> since = ClientSteps.since(arguments);
-        List<JobId> ids = arguments.has(CommandSyntax.FORWARDED) || since.isPresent()
-                ? JobLookup.read(arguments.words())
-                : jobs.resolve(arguments.words());
+        List<JobId> ids = jobs.locate(
+                arguments.has(CommandSyntax.FORWARDED) || since.isPresent()
+                        ? JobLookup.read(arguments.words())
+                        : jobs.resolve(arguments.words()));
         if (ids.size() > 1) {
             throw CommandException.usage("logs takes one job at a time.");
         }
@@ -41,29 +44,24 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         List<String> passed = new ArrayList<>(JobSyntax.arguments(
                 arguments, List.of(JobSyntax.FOLLOW, CommandSyntax.JSON, CommandSyntax.FORWARDED), ids));
         lines.ifPresent(count -> passed.add(JobSyntax.TAIL.name() + "=" + count));
-        if (!jobs.isHere(id) && !arguments.has(CommandSyntax.FORWARDED) && since.isEmpty()) {
+        if (id.isInSlurm()) {
+            return withoutRecord(id, lines.orElse("+1"), passed);
+        }
+        if (!jobs.isHere(id) && !arguments.has(CommandSyntax.FORWARDED)) {
             return new ClientSteps()
                     .forward(jobs.view().node(id.node()).orElseThrow(), JobSyntax.LOGS.verb(), passed)
                     .reply();
         }
         jobs.requireOwnNode(ids);
         JobRecord record = jobs.require(id);
-        if (!jobs.isCallers(record)) {
-            throw new CommandException(
-                    CommandException.FAILED,
-                    jobs.name(id) + " is another user's job. Only its owner and root can read its log.");
-        }
+        requireOwner(id, record);
         String log = Optional.ofNullable(record.command())
                 .map(JobCommand::log)
                 .filter(file -> !file.isEmpty())
-                .orElseThrow(() -> new CommandException(
-                        CommandException.FAILED,
-                        jobs.name(id)
-                                + " has no log, because it wasn't started with corelink run -d. Its output"
-                                + " went to where it was started."));
+                .orElseThrow(() -> noLog(id, record));
         if (arguments.has(CommandSyntax.JSON)) {
             return LocalReply.ok(JsonFields.toText(
-                    json -> json.text("shortId", jobs.name(id)).text("log", log)));
+                    json -> json.text("shortId", jobs.name(id, record)).text("log", log)));
         }
         ClientSteps steps = new ClientSteps();
         if (record.isQueued() && since.isEmpty()) {
@@ -87,5 +85,59 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
                         Optional.ofNullable(processes.get().get(id.number()))
                                 .filter(_ -> arguments.has(JobSyntax.FOLLOW)))
                 .reply();
+    }
+
+    private void requireOwner(JobId id, JobRecord record) throws CommandException {
+        if (!jobs.isCallers(record)) {
+            throw new CommandException(
+                    CommandException.FAILED,
+                    jobs.name(id, record) + " is another user's job. Only its owner and root can read its log.");
+        }
+    }
+
+    private CommandException noLog(JobId id, JobRecord record) {
+        return new CommandException(
+                CommandException.FAILED,
+                jobs.name(id, record)
+                        + " has no log, because it wasn't started with corelink run -d. Its output went to where it"
+                        + " was started."
+                        + (record.labels().isSlurmJob()
+                                ? " For sbatch, that's slurm-" + record.labels().slurmJob() + ".out by default."
+                                : ""));
+    }
+
+    /** A job of Slurm gets its record a moment after its start. */
+    private LocalReply withoutRecord(JobId id, String lines, List<String> passed) throws CommandException {
+        JobRecord record = jobs.records(List.of(id)).get(id);
+        Optional<Instant> since = ClientSteps.since(arguments);
+        ClientSteps steps = new ClientSteps();
+        boolean follows = arguments.has(JobSyntax.FOLLOW) && !arguments.has(CommandSyntax.JSON);
+        if (record == null && since.isPresent() && jobs.slurm().failure().isPresent()) {
+            return steps.again(since.get(), jobs.now(), passed).reply();
+        }
+        if (record != null) {
+            requireOwner(id, record);
+            if (record.labels().stored() == null
+                    && record.labels().starter() == JobLabels.Starter.SLURM
+                    && !record.isOver()) {
+                throw noLog(id, record);
+            }
+            if (record.isQueued() && since.isEmpty() && !arguments.has(CommandSyntax.JSON)) {
+                steps.warn(jobs.name(id) + " is still queued.");
+            }
+            if (record.isQueued()
+                    ? follows
+                    : record.start() != null
+                            && record.start().plus(SlurmLookup.RECORD_DELAY).isAfter(jobs.now())) {
+                return steps.again(since.orElse(jobs.now()), jobs.now(), passed).reply();
+            }
+        }
+        CommandException missing = record == null
+                ? jobs.unknownToSlurm(id)
+                : record.labels().stored() == null ? noLog(id, record) : JobLookup.noJobFile(id);
+        String mode = arguments.has(CommandSyntax.JSON)
+                ? "json"
+                : follows && record != null && !record.isOver() ? "follow" : "text";
+        return steps.fromJobFile("log", id.slurmJob(), missing, mode, lines).reply();
     }
 }

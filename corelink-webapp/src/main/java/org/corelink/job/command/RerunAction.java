@@ -36,7 +36,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
         if (String.join("", words).isBlank()) {
             throw CommandException.usage("Name the jobs to rerun, such as 17, ws2/17 or failed.");
         }
-        return JobLookup.areIds(words) ? rerun(jobs.resolve(words)) : search(words);
+        return JobLookup.areIds(words) ? rerun(jobs.locate(jobs.resolveExactly(words))) : search(words);
     }
 
     private LocalReply search(List<String> words) throws CommandException {
@@ -101,21 +101,43 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
     private LocalReply rerun(List<JobId> ids) throws CommandException {
         ClientSteps steps = new ClientSteps();
         for (JobRecord record : jobs.require(ids.stream().filter(jobs::isHere).toList())) {
-            rerun(record, steps);
+            rerun(new JobId(jobs.self().id(), record.number()), record, steps);
+        }
+        for (JobId id : ids.stream().filter(JobId::isInSlurm).toList()) {
+            JobRecord record = jobs.records(List.of(id)).get(id);
+            if (record == null) {
+                // It may still be waiting or running.
+                if (jobs.slurm().failure().isPresent()) {
+                    throw jobs.unknownToSlurm(id);
+                }
+                fromJobFile(id, jobs.unknownToSlurm(id), false, steps);
+            } else {
+                rerun(id, record, steps);
+            }
         }
         jobs.forward(ids, JobSyntax.RERUN, this::passOn, steps);
         return steps.reply();
     }
 
-    private void rerun(JobRecord record, ClientSteps steps) throws CommandException {
-        String id = jobs.self().name() + "/" + record.number();
+    private void fromJobFile(JobId id, CommandException missing, boolean isQueued, ClientSteps steps) {
+        steps.fromJobFile(
+                "rerun",
+                id.slurmJob(),
+                missing,
+                isQueued ? "queued" : "over",
+                arguments.get(JobSyntax.NODE).orElse(""),
+                arguments.has(CommandSyntax.JSON) ? "json" : "text");
+    }
+
+    private void rerun(JobId job, JobRecord record, ClientSteps steps) throws CommandException {
+        String id = jobs.name(job, record);
         JobLabels.Stored stored = record.labels().stored();
         JobCommand command = record.command();
         if (!record.labels().user().equals(jobs.caller().user())) {
             throw new CommandException(
                     CommandException.FAILED, id + " is another user's job. Only its owner can rerun it, without sudo.");
         }
-        if (stored == null || command == null) {
+        if (stored == null || (command == null && !job.isInSlurm())) {
             throw new CommandException(
                     CommandException.FAILED,
                     id + " has no job file, because it wasn't submitted with corelink run -d of 0.03.1 or later.");
@@ -128,6 +150,8 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
             throw new CommandException(
                     CommandException.FAILED,
                     id + " is still running. To stop it first: corelink kill " + ShellWord.of(id));
+        } else if (job.isInSlurm()) {
+            fromJobFile(job, JobLookup.noJobFile(job), record.isQueued(), steps);
         } else if (record.isQueued()
                 && !arguments.has(JobSyntax.NODE)
                 && jobs.self().maintenance(jobs.now()).isPresent()) {
@@ -139,7 +163,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
             steps.rerun(
                     record.number(),
                     id,
-                    command.file(),
+                    Objects.requireNonNull(command).file(),
                     record.isQueued(),
                     arguments.get(JobSyntax.NODE).orElse(""),
                     arguments.has(CommandSyntax.JSON));

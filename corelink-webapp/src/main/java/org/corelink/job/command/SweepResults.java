@@ -1,17 +1,20 @@
 package org.corelink.job.command;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.Replicas;
 import org.corelink.job.cluster.Sweeps;
+import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.shared.Impure;
 
 /** Finds the results that belong to a {@code wait} although they were there before it. Thread-safe. */
@@ -26,10 +29,11 @@ public final class SweepResults {
                 .map(job -> job.labels().user())
                 .collect(Collectors.toSet());
         Instant seen = completed.getOrDefault(jobs.caller().person(), Instant.MIN);
-        List<JobPart> parts = jobs.tracker()
+        List<JobPart> parts = new ArrayList<>(jobs.tracker()
                 .records(
                         jobs.now().minus(Replicas.KEPT),
-                        part -> users.contains(part.record().labels().user()));
+                        part -> users.contains(part.record().labels().user())));
+        jobs.slurm().unrecorded().forEach(job -> parts.addAll(job.status().job().parts()));
         return Sweeps.find(parts, part -> part.record().labels().user()).stream()
                 .filter(sweep -> sweep.stream().map(JobId::of).anyMatch(active::contains))
                 .flatMap(List::stream)
@@ -51,7 +55,9 @@ public final class SweepResults {
     /** A wait has reported its last job. */
     void onCompleted(JobLookup jobs) {
         String user = jobs.caller().person();
-        if (jobs.tracker().all().stream()
+        if (Stream.concat(
+                        jobs.tracker().all().stream(),
+                        jobs.slurm().unrecorded().stream().map(SlurmLookup.Unrecorded::status))
                 .noneMatch(status -> !status.state().isOver()
                         && status.job().wasQueued()
                         && status.job().user().equals(user))) {

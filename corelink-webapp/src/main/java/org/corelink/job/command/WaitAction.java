@@ -68,7 +68,14 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
             sweeps.onCompleted(jobs);
             return steps.reply();
         }
-        if (ClientSteps.since(arguments).isEmpty()) {
+        boolean isFirst = ClientSteps.since(arguments).isEmpty();
+        // Once a wait has begun, it outlasts an outage of Slurm's controller.
+        if (rest.getFirst().isInSlurm()
+                && !records.containsKey(rest.getFirst())
+                && (isFirst || jobs.slurm().failure().isEmpty())) {
+            return reportForgotten(rest, isFirst, steps);
+        }
+        if (isFirst) {
             rest.stream()
                     .map(JobId::node)
                     .distinct()
@@ -102,6 +109,24 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         return steps.reply();
     }
 
+    /** Only its owner's files can have the result of the first job. */
+    private LocalReply reportForgotten(List<JobId> ids, boolean isFirst, ClientSteps steps) {
+        JobId id = ids.getFirst();
+        steps.fromJobFile(
+                "result",
+                id.slurmJob(),
+                isFirst
+                        ? jobs.unknownToSlurm(id)
+                        : new CommandException(
+                                CommandException.NO_EXIT_CODE,
+                                "Slurm has forgotten " + jobs.name(id) + ", so its result is unknown."),
+                arguments.has(CommandSyntax.JSON) ? "json" : "text",
+                jobs.slurm().failure().isEmpty() ? "over" : "unknown");
+        List<JobId> rest = ids.subList(1, ids.size());
+        return (rest.isEmpty() ? steps : steps.next(JobSyntax.arguments(arguments, List.of(CommandSyntax.JSON), rest)))
+                .reply();
+    }
+
     private List<JobId> ids() throws CommandException, InterruptedException {
         List<String> words = arguments.words();
         boolean isFirst = ClientSteps.since(arguments).isEmpty();
@@ -113,6 +138,7 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         } else {
             ids = search(words);
         }
+        ids = jobs.locate(ids);
         if (arguments.has(CommandSyntax.FORWARDED) || !jobs.caller().mayView()) {
             jobs.requireOwnNode(ids);
         }
@@ -125,7 +151,7 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         }
         Map<JobId, JobRecord> known = isFirst ? jobs.records(ids) : Map.of();
         for (JobId id : ids) {
-            if (isFirst && !known.containsKey(id)) {
+            if (isFirst && !known.containsKey(id) && !id.isInSlurm()) {
                 SshTarget.require(jobs.view().node(id.node()).orElseThrow());
             }
         }
@@ -142,7 +168,10 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
                 .anyMatch(node ->
                         !node.self() && node.isAlive() && RecordHead.of(node).isPresent())) {
             Thread.sleep(ARRIVAL);
-            latest = JobLookup.of(jobs.tracker(), jobs.view(), jobs.caller());
+            latest = jobs.refreshed();
+            List<JobId> located = latest.locate(List.copyOf(active));
+            active.clear();
+            active.addAll(located);
             active.addAll(active(latest, words));
         }
         if (active.isEmpty()) {

@@ -17,6 +17,8 @@ import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListResource;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.page.JobFeed;
+import org.corelink.job.slurm.SlurmListing;
+import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.shared.Impure;
 import org.corelink.ui.Feature;
 import org.corelink.ui.api.Route;
@@ -47,7 +49,7 @@ public final class JobListFeature implements Feature {
 
     @Override
     public List<Route> routes() {
-        return new JobListResource(console.get(JobTracker.class)).routes();
+        return new JobListResource(console.get(JobTracker.class), console.get(SlurmListing.class)).routes();
     }
 
     @Override
@@ -66,8 +68,10 @@ public final class JobListFeature implements Feature {
         long now = System.nanoTime();
         if (now - pushedNanos >= INTERVAL) {
             pushedNanos = now;
-            byte[] update = feed.advance(
-                    JobList.of(console.get(JobTracker.class), JobPeriod.HOUR, console.view(), Instant.now()));
+            JobTracker tracker = console.get(JobTracker.class);
+            ClusterView view = console.view();
+            byte[] update = feed.advance(JobList.of(tracker, JobPeriod.HOUR, view, Instant.now())
+                    .with(SlurmLookup.live(console.get(SlurmListing.class), tracker, view), view));
             console.find(JobChannel.class).ifPresent(channel -> channel.sendJobs(update));
         }
     }

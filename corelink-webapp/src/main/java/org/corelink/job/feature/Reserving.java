@@ -15,6 +15,7 @@ import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.simulation.SimulatedNodes;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.QueueEngine;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.local.JobRecorder;
@@ -33,11 +34,15 @@ import org.corelink.job.run.RunMessages;
 import org.corelink.job.run.RunQueue;
 import org.corelink.job.run.RunService;
 import org.corelink.job.run.RunnerUnit;
+import org.corelink.job.run.SlurmService;
+import org.corelink.job.slurm.SlurmListing;
+import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.reservation.ReservationReading;
+import org.corelink.node.slurm.SlurmJobs;
 import org.corelink.shared.Impure;
 import org.corelink.shared.files.FolderWatch;
 import org.corelink.ui.Feature;
@@ -45,6 +50,7 @@ import org.corelink.ui.api.Route;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.context.ConsoleFacts;
 import org.corelink.ui.terminal.LocalCommand;
+import org.corelink.ui.terminal.LocalReply;
 
 /** Reserves GPUs: for people on pages, for programs by the API, and for {@code corelink --run}. */
 @Impure
@@ -54,6 +60,8 @@ public final class Reserving implements Feature {
 
     private final Console console;
 
+    private final QueueEngine engine;
+    private final SlurmJobs slurm = SlurmJobs.ofHost();
     private final AllocationWatch jobs;
 
     /** Empty if this node publishes nothing about its users. */
@@ -78,13 +86,17 @@ public final class Reserving implements Feature {
             Console console,
             Path data,
             Optional<JobRecorder> recorder,
+            QueueEngine engine,
             QueueOrder order,
             Accounts accounts,
             RunnerUnit unit,
             Runnable publish,
             Runnable sampleGpus) {
         this.console = console;
-        jobs = console.run(AllocationWatch.start(this::gpus, publish));
+        this.engine = engine;
+        jobs = console.run(AllocationWatch.start(slurm, this::gpus, publish));
+        SlurmListing listing = console.run(new SlurmListing(engine, SlurmJobs.ofHost()::cluster));
+        console.add(SlurmListing.class, listing);
 
         service = recorder.isPresent()
                 ? Optional.of(new ReservationService(
@@ -114,8 +126,13 @@ public final class Reserving implements Feature {
                 console.get(AuditLog.class),
                 new RunQueue.Node(publish, sampleGpus, jobs::renew),
                 unit)));
-        runCommands = queue.map(runs ->
-                        new RunService(runs, recorder.orElseThrow(), messages.orElseThrow(), accounts).commands())
+        runCommands = queue.map(runs -> new RunService(
+                                runs,
+                                recorder.orElseThrow(),
+                                messages.orElseThrow(),
+                                accounts,
+                                new SlurmService(listing, jobs, recorder.orElseThrow(), messages.orElseThrow()))
+                        .commands())
                 .orElse(List.of());
         queue.ifPresent(RunQueue::start);
     }
@@ -155,8 +172,14 @@ public final class Reserving implements Feature {
                 .orElseGet(() -> ReservationCommands.refusing(TURNED_OFF).stream());
         JobTracker tracker = console.get(JobTracker.class);
         Placement placement = new Placement(
-                console::view, filter -> tracker.records(Instant.now().minusSeconds(60), filter), tracker::pauses);
-        return Stream.concat(reserving, placement.commands().stream()).toList();
+                console::view,
+                filter -> tracker.records(Instant.now().minusSeconds(60), filter),
+                tracker::pauses,
+                engine);
+        LocalCommand queueEngine = LocalCommand.forAnyone("queue-engine", _ -> LocalReply.ok(engine.name()));
+        return Stream.of(reserving, placement.commands().stream(), Stream.of(queueEngine))
+                .flatMap(commands -> commands)
+                .toList();
     }
 
     @Override
@@ -168,6 +191,20 @@ public final class Reserving implements Feature {
 
     @Override
     public HostReading published(HostReading host) {
+        return withReservations(slurmName()
+                .map(name -> host.with(SlurmNode.SECTION, new SlurmNode(name, engine)))
+                .orElse(host));
+    }
+
+    /** With {@code queue = slurm}, a node also counts as Slurm's while slurmd is stopped. */
+    private Optional<String> slurmName() {
+        return slurm.nodeName()
+                .or(() -> Optional.of("").filter(_ -> engine == QueueEngine.SLURM))
+                .map(name -> name.isEmpty() ? console.get(ConsoleFacts.class).node() : name)
+                .map(name -> SlurmNode.isName(name) ? name : "localhost");
+    }
+
+    private HostReading withReservations(HostReading host) {
         return service.map(running -> running.queue()
                         .addTo(running.book().isRestartPending() ? host.with(PendingReboot.SECTION, true) : host)
                         .with(running.reading())

@@ -58,6 +58,7 @@ public class KillJobForm {
     public boolean isOffered(@Nullable JobStatus status) {
         return status != null
                 && !status.state().isOver()
+                && !status.job().parts().getFirst().isOnlyInSlurm()
                 && (status.job().hasStarted() || !status.job().shortId().isEmpty())
                 && (isAdmin || status.job().user().equals(request.getRemoteUser()))
                 && status.job().gpus().stream()

@@ -62,7 +62,8 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
         if (!job.jobId().isEmpty()) {
             return blocked(Obstacle.SLURM);
         }
-        if (job.gpus().stream().noneMatch(gpu -> gpu.key().node().equals(self.id()))) {
+        if (commands.isEmpty()
+                && job.gpus().stream().noneMatch(gpu -> gpu.key().node().equals(self.id()))) {
             return blocked(Obstacle.ELSEWHERE);
         }
         Set<Long> foreign = running.stream()

@@ -1,5 +1,7 @@
 package org.corelink.job.list;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,6 +36,7 @@ import org.corelink.job.list.JobEntry.Place;
 import org.corelink.job.list.JobEntry.QueueSlot;
 import org.corelink.job.list.JobEntry.State;
 import org.corelink.job.reservation.NodeBookings;
+import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuReading;
 import org.corelink.node.reservation.Reservation;
@@ -101,12 +104,34 @@ public final class JobEntries {
         return of(status, slot, List.of());
     }
 
+    /** Such a job has no page, so its link leads to its row. */
+    JobEntry of(SlurmLookup.Unrecorded job) {
+        JobEntry entry = of(job.status(), job.position() == 0 ? null : new QueueSlot(job.position(), 1));
+        return new JobEntry(
+                entry.id(),
+                entry.state(),
+                entry.user(),
+                false,
+                entry.name(),
+                "jobs?q=" + URLEncoder.encode(entry.facts().shortId(), StandardCharsets.UTF_8),
+                entry.places(),
+                entry.gpus(),
+                entry.start(),
+                entry.end(),
+                entry.metrics(),
+                job.reason().isEmpty() ? entry.detail() : "Slurm's reason: " + job.reason() + ".",
+                entry.queue(),
+                entry.facts(),
+                entry.status());
+    }
+
     private JobEntry of(JobStatus status, @Nullable QueueSlot slot, List<GpuPause> pauses) {
         Job job = status.job();
         boolean isRunning = !status.state().isOver() && job.hasStarted();
         JobUsage usage = isRunning ? JobUsage.of(view, job) : JobUsage.UNKNOWN;
         // The last values of an unreachable node say nothing about the present.
-        boolean isCurrent = isRunning && job.gpus().stream().allMatch(this::isAlive);
+        boolean isCurrent =
+                isRunning && !job.gpus().isEmpty() && job.gpus().stream().allMatch(this::isAlive);
         Duration waited = job.hasStarted() || status.state().isOver() ? status.waited(now) : null;
         return new JobEntry(
                 job.id(),
@@ -239,11 +264,15 @@ public final class JobEntries {
      * The reservations of a node, and its queue unless its records have that.
      *
      * @param used the GPUs of the jobs that are running
+     * @param listed the Slurm jobs that have a row even if they use no GPU
      */
-    Stream<JobEntry> bookings(NodeView node, Set<Job.GpuKey> used) {
+    Stream<JobEntry> bookings(NodeView node, Set<Job.GpuKey> used, Set<String> listed) {
         List<NodeBookings.Queued> queue = RecordHead.of(node).isPresent() ? List.of() : NodeBookings.queue(node);
         Stream<JobEntry> held = node.state().host().reservations().reservations().stream()
-                .filter(each -> each.isCurrent(now) && !each.isUnidentified() && !isListedAsJob(node, each, used))
+                .filter(each -> each.isCurrent(now)
+                        && !each.isUnidentified()
+                        && !listed.contains(each.jobId())
+                        && !isListedAsJob(node, each, used))
                 .map(each -> reserved(node, each, null));
         Stream<JobEntry> planned =
                 NodeBookings.planned(node).stream().map(each -> reserved(node, each.reservation(), each.start()));
@@ -277,7 +306,7 @@ public final class JobEntries {
                 reservation.end(),
                 Metrics.NONE,
                 switch (reservation.scheduler()) {
-                    case NONE, UNKNOWN -> "";
+                    case NONE, UNKNOWN, CLOSED -> "";
                     case CORELINK -> "Held by corelink run.";
                     case SLURM -> "Held by Slurm.";
                     case KUBERNETES -> "Held by Kubernetes.";

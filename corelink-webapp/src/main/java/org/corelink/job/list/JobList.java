@@ -14,10 +14,14 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.JobLabels;
 import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobEntry.State;
+import org.corelink.job.slurm.SlurmLookup;
+import org.corelink.node.LegacyText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,9 +61,14 @@ public record JobList(
                 .flatMap(status -> status.job().gpus().stream())
                 .map(Job.JobGpu::key)
                 .collect(Collectors.toSet());
+        Set<String> handed = jobs.stream()
+                .map(status -> status.job().parts().getFirst().record().labels())
+                .filter(JobLabels::isHandedToSlurm)
+                .map(JobLabels::slurmJob)
+                .collect(Collectors.toSet());
         JobEntries rows = new JobEntries(view, now);
         Stream<JobEntry> bookings =
-                view.nodes().stream().filter(NodeView::isAlive).flatMap(node -> rows.bookings(node, used));
+                view.nodes().stream().filter(NodeView::isAlive).flatMap(node -> rows.bookings(node, used, handed));
         return new JobList(
                 now,
                 Stream.concat(rows.of(jobs, tracker.pauses()), bookings)
@@ -67,6 +76,45 @@ public record JobList(
                         .toList(),
                 UnlistedNode.of(view, tracker.replicas(), now.minus(period.length())),
                 period);
+    }
+
+    /** The same list with the jobs that only Slurm knows. */
+    public JobList with(SlurmLookup slurm, ClusterView view) {
+        JobList list = with(
+                slurm.unrecorded().stream()
+                        .filter(job -> job.status().end() == null
+                                || !job.status().end().isBefore(time.minus(period.length())))
+                        .toList(),
+                view);
+        return slurm.isEngine() && slurm.failure().isPresent()
+                ? new JobList(
+                        time,
+                        list.entries,
+                        Stream.concat(
+                                        unlisted.stream(),
+                                        Stream.of(new UnlistedNode(JobPart.SLURM, "slurm", UnlistedNode.Reason.SLURM)))
+                                .toList(),
+                        period,
+                        hints)
+                : list;
+    }
+
+    public JobList with(List<SlurmLookup.Unrecorded> jobs, ClusterView view) {
+        if (jobs.isEmpty()) {
+            return this;
+        }
+        Set<String> ids = jobs.stream().map(job -> job.status().job().jobId()).collect(Collectors.toSet());
+        Stream<JobEntry> others = entries.stream()
+                .filter(entry ->
+                        entry.state() != State.ALLOCATED || !ids.contains(LegacyText.slurmJobId(entry.name())));
+        return new JobList(
+                time,
+                Stream.concat(others, jobs.stream().map(new JobEntries(view, time)::of))
+                        .sorted(ORDER)
+                        .toList(),
+                unlisted,
+                period,
+                hints);
     }
 
     private static Instant lastChange(JobEntry entry) {

@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.corelink.cluster.search.JobQuery;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.slurm.SlurmListing;
+import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.shared.Impure;
 import org.corelink.shared.files.WorkQueue;
 import org.corelink.ui.api.ApiResponse;
@@ -19,12 +21,14 @@ import org.corelink.ui.api.Snapshot;
 @Impure
 public final class JobListResource {
     private final JobTracker tracker;
+    private final SlurmListing slurm;
 
     /** A longer period can have 40,000 jobs. */
     private final WorkQueue<List<Object>, byte[]> longLists = new WorkQueue<>("job-list", "job lists");
 
-    public JobListResource(JobTracker tracker) {
+    public JobListResource(JobTracker tracker, SlurmListing slurm) {
         this.tracker = tracker;
+        this.slurm = slurm;
     }
 
     public List<Route> routes() {
@@ -42,6 +46,7 @@ public final class JobListResource {
         Snapshot snapshot = call.snapshot();
         WorkQueue.Work<byte[]> list = () -> {
             JobList all = JobList.of(tracker, period, snapshot.view(), snapshot.time())
+                    .with(SlurmLookup.recent(slurm, tracker, snapshot.view(), reader), snapshot.view())
                     .endedSince(since);
             return JobListJson.write(Call.read(() -> all.search(search, reader, snapshot.view())), snapshot.view());
         };

@@ -23,7 +23,9 @@ public record UnlistedNode(NodeId node, String host, Reason reason) {
         UNREADABLE("CoreLink can't identify some GPU processes. The driver doesn't report them, or they are outside"
                 + " CoreLink's container."),
         TRUNCATED("This node keeps only part of the other nodes' job records, to limit its memory."),
-        LOADING("Their job records are still being fetched.");
+        LOADING("Their job records are still being fetched."),
+        /** Its node is {@link JobPart#SLURM}. */
+        SLURM("Slurm's queue can't be read, so its waiting jobs are missing. Check its controller with: scontrol ping");
 
         private final String text;
 

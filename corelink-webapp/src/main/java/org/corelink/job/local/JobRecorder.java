@@ -86,7 +86,7 @@ public final class JobRecorder implements AutoCloseable {
         stored = new StoredJobs(this, book, clock);
         book.restored().forEach(this::resume);
         book.records()
-                .select(job -> job.labels().starter() == Starter.SLURM
+                .select(job -> job.labels().isSlurmJob()
                         && job.result() != null
                         && job.result().noticed().isAfter(last.time().minus(JobResult.REACTION)))
                 .forEach(job -> allocations.add(job.labels().slurmJob()));
@@ -252,6 +252,26 @@ public final class JobRecorder implements AutoCloseable {
         return number;
     }
 
+    /** The same for a detached job that has its GPUs from Slurm. It takes over the record of its allocation, if that was seen first. */
+    public long onStartedInSlurm(RunRequest request, JobLabels labels, List<Integer> gpus) {
+        long number;
+        synchronized (this) {
+            Tick now = clock.get();
+            OpenJob job = book.ofRun(request.process())
+                    .or(() -> slurmJob(labels.slurmJob())
+                            .filter(seen -> seen.runProcess() == null
+                                    && seen.labels().user().equals(labels.user())))
+                    .orElseGet(() -> book.create(labels, now.time(), null, null, null, now));
+            job.relabel(labels);
+            job.setCommand(request.command());
+            book.claim(job, request.process(), Objects.requireNonNull(request.wrapper()));
+            start(job, request.process(), gpus);
+            number = job.number();
+        }
+        store();
+        return number;
+    }
+
     synchronized void start(OpenJob job, RunningProcess process, List<Integer> gpus) {
         Tick now = clock.get();
         job.start(now.time(), gpus);
@@ -410,7 +430,9 @@ public final class JobRecorder implements AutoCloseable {
                 .filter(job -> job.labels().starter() == Starter.SLURM
                         && allocation.gpus().stream().anyMatch(gpu -> job.hasGpus(List.of(gpu))))
                 .forEach(job -> job.relabel(job.labels().withSlurmJob(allocation.jobId())));
-        if (allocations.add(allocation.jobId()) && slurmJob(allocation.jobId()).isEmpty()) {
+        if (allocations.add(allocation.jobId())
+                && slurmJob(allocation.jobId()).isEmpty()
+                && !hasJustEnded(allocation.jobId(), now)) {
             book.create(
                             JobLabels.of(Starter.SLURM, allocation.user(), "", allocation.jobId(), 0),
                             now.time(),
@@ -422,11 +444,19 @@ public final class JobRecorder implements AutoCloseable {
         }
     }
 
+    /** A short job that has reported itself can be over before its allocation is seen. */
+    private boolean hasJustEnded(String id, Tick now) {
+        return !book.records()
+                .select(job -> job.labels().isHandedToSlurm()
+                        && job.labels().slurmJob().equals(id)
+                        && job.begin().plus(JobResult.REACTION).isAfter(now.time()))
+                .isEmpty();
+    }
+
     private Optional<OpenJob> slurmJob(String id) {
         return book.open().stream()
-                .filter(job -> !id.isEmpty()
-                        && job.labels().starter() == Starter.SLURM
-                        && job.labels().slurmJob().equals(id))
+                .filter(job ->
+                        job.labels().isSlurmJob() && job.labels().slurmJob().equals(id))
                 .findFirst();
     }
 
@@ -490,14 +520,9 @@ public final class JobRecorder implements AutoCloseable {
     }
 
     private void describe(OpenJob job, Tick now) {
-        if (isAllocation(job)) {
+        if (job.labels().isSlurmJob()) {
             query(job).slurmStatus(job.labels().slurmJob(), now).ifPresent(job::describe);
         }
-    }
-
-    private static boolean isAllocation(OpenJob job) {
-        return job.labels().starter() == Starter.SLURM
-                && !job.labels().slurmJob().isEmpty();
     }
 
     private ResultQuery query(OpenJob job) {
@@ -507,7 +532,7 @@ public final class JobRecorder implements AutoCloseable {
     /** The best result of a job whose processes are gone; empty while a better source is being asked. */
     private Optional<JobResult> result(OpenJob job, Tick now) {
         JobResult local = job.localResult(now);
-        if (isAllocation(job)) {
+        if (job.labels().isSlurmJob()) {
             describe(job, now);
             if (job.labels().name().isEmpty()) {
                 job.relabel(job.labels()

@@ -1,7 +1,6 @@
 package org.corelink.job.local;
 
 import java.nio.file.Path;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -31,8 +30,7 @@ final class LinuxJobHost implements JobHost {
     private static final Pattern CONTAINER_STATE = Pattern.compile("exited ([0-9]{1,3}) (true|false)");
 
     private final Optional<KernelLog> kernel;
-    private final SlurmJobs slurm =
-            new SlurmJobs(Path.of("/"), System.getenv(), ChildProcess::run, InstantSource.system());
+    private final SlurmJobs slurm = SlurmJobs.ofHost();
     private final TaskThread thread = new TaskThread("job-results");
     private boolean hasWatched;
 

@@ -89,6 +89,9 @@ final class OpenJob {
     /** Whether this server has seen it wait. Otherwise, it may have run while no server has recorded that. */
     private boolean wasSeenQueued;
 
+    /** Whether Slurm has given it GPUs that couldn't be identified. */
+    private boolean hasUnknownGpus;
+
     private @Nullable RunningProcess holder;
     private JobFindings findings;
     private List<RunningProcess> orphans = List.of();
@@ -113,6 +116,7 @@ final class OpenJob {
         stored = checkpoint.stored();
         holder = checkpoint.holder();
         findings = job.findings();
+        hasUnknownGpus = start != null && gpus.isEmpty();
     }
 
     long number() {
@@ -146,6 +150,10 @@ final class OpenJob {
     void claim(RunningProcess process, RunningProcess supervisor) {
         runProcess = process;
         wrapper = supervisor;
+    }
+
+    void setCommand(JobCommand other) {
+        command = other;
     }
 
     void annotate(String note) {
@@ -209,6 +217,7 @@ final class OpenJob {
     void start(Instant time, List<Integer> indexes) {
         start = time;
         holder = runProcess;
+        hasUnknownGpus = indexes.isEmpty();
         gpus.values().removeIf(gpu -> !gpu.wasUsed());
         indexes.forEach(index -> gpus.putIfAbsent(index, GpuUse.unused(index)));
     }
@@ -303,7 +312,7 @@ final class OpenJob {
     }
 
     private void onUse(int index) {
-        if (gpus.putIfAbsent(index, GpuUse.unused(index)) == null && runProcess != null) {
+        if (gpus.putIfAbsent(index, GpuUse.unused(index)) == null && runProcess != null && !hasUnknownGpus) {
             add(new JobFindings.Conflict(index, true, ""));
         }
     }

@@ -21,6 +21,7 @@ import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.Quantity;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
@@ -30,6 +31,8 @@ import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.list.UnlistedNode;
 import org.corelink.job.list.UnlistedNode.Reason;
+import org.corelink.job.slurm.SlurmListing;
+import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.shared.Impure;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.context.ConsoleFacts;
@@ -70,11 +73,14 @@ public class JobsPage {
         boot = console.get(ConsoleFacts.class).boot();
         view = console.view();
         period = JobPeriod.of(parameter("period")).orElse(JobPeriod.DAY);
-        all = JobList.of(console.get(JobTracker.class), period, view, Instant.now());
+        JobTracker tracker = console.get(JobTracker.class);
+        SlurmListing slurm = console.get(SlurmListing.class);
+        SlurmLookup ofReader = SlurmLookup.recent(slurm, tracker, view, request.getRemoteUser());
+        JobList recorded = JobList.of(tracker, period, view, Instant.now());
+        all = recorded.with(ofReader, view);
         layout = JobFeed.layout(
-                period == JobPeriod.HOUR
-                        ? all
-                        : JobList.of(console.get(JobTracker.class), JobPeriod.HOUR, view, all.time()));
+                (period == JobPeriod.HOUR ? recorded : JobList.of(tracker, JobPeriod.HOUR, view, all.time()))
+                        .with(SlurmLookup.live(slurm, tracker, view), view));
         found = search();
         state = TABS.stream()
                 .map(State::key)
@@ -173,7 +179,7 @@ public class JobsPage {
                                         : entry.state())
                                 .key()
                         + (isOwn ? " mine" : ""),
-                entry.places().size() == 1
+                entry.places().size() == 1 && !entry.places().getFirst().node().equals(JobPart.SLURM)
                         ? NodePage.address(entry.places().getFirst().node())
                         : entry.link(),
                 entry.places().stream().map(Place::host).collect(Collectors.joining(", ")),

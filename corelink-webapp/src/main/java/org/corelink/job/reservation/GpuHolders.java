@@ -51,13 +51,20 @@ public record GpuHolders(
         }
         String reserved = held == null ? "" : "reserved" + by(held.user() + note(held)) + until(held, " until ");
         if (row.users().isEmpty()) {
+            Optional<Reservation> closed = node.state()
+                    .host()
+                    .reservations()
+                    .of(gpu.index())
+                    .filter(each -> each.scheduler() == Reservation.Scheduler.CLOSED);
             return held != null
                     ? reserved
-                    : node.availability(gpu)
-                                    .reason()
-                                    .map(reason -> reason.describe(gpu))
-                                    .orElseThrow()
-                            + since(row);
+                    : closed.isPresent()
+                            ? closed.get().purpose()
+                            : node.availability(gpu)
+                                            .reason()
+                                            .map(reason -> reason.describe(gpu))
+                                            .orElseThrow()
+                                    + since(row);
         }
         return "in use" + by(users(row)) + since(row) + (row.isIdle() ? " but idle" : "")
                 + (held == null ? "" : ", " + reserved);

@@ -13,6 +13,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.queue.Lease;
+import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.reservation.Reservation;
@@ -52,7 +53,7 @@ public record ReservationMessages(
                 request.isEnd()
                         ? "Released " + Reservation.names(request.gpus()) + " on " + host + "."
                         : subject(request.gpus()) + " reserved for you" + period(booking.start(), end()) + "."
-                                + node.map(known -> otherUsers(known, request)).orElse("");
+                                + node.map(known -> warnings(known, request)).orElse("");
             case TAKEN -> node.flatMap(this::holder).orElse(subject(request.gpus()) + " already reserved.");
             case UNKNOWN_GPU -> unknownGpu();
             case TOO_MANY ->
@@ -70,6 +71,12 @@ public record ReservationMessages(
                                 .map(maintenance -> maintenance.describe(host, time))
                                 .orElse(host + " is in maintenance.")
                         + " It takes no new reservations during that time.";
+            case SLURM ->
+                useSlurm(
+                        node.flatMap(SlurmNode::of).map(SlurmNode::name),
+                        request.gpus().size(),
+                        booking,
+                        now);
             case NOTHING -> subject(request.gpus()) + " not reserved.";
             case FAILED -> host + " couldn't save the change. See CoreLink's log on that node for the cause.";
         };
@@ -90,8 +97,27 @@ public record ReservationMessages(
                         + " you try again.";
     }
 
+    /** The refusal of a node with {@code queue = slurm}. Slurm's clock may be in another time zone, so the start is relative. */
+    static String useSlurm(Optional<String> node, int gpus, Booking booking, Instant now) {
+        return "Slurm gives out these GPUs, so reserve them there: salloc --gres=gpu:" + gpus + " --time="
+                + booking.request().minutes()
+                + node.map(name -> " --nodelist=" + name).orElse("")
+                + (booking.start() == null
+                        ? ""
+                        : " --begin=now+"
+                                + Math.max(
+                                        0,
+                                        Duration.between(now, booking.start()).toSeconds()));
+    }
+
+    /** What to know about a new reservation, with a space before it; may be empty. */
+    static String warnings(NodeView node, ReservationRequest request) {
+        return otherUsers(node, request)
+                + SlurmNode.warning(node, "reservation").map(text -> " " + text).orElse("");
+    }
+
     /** {@code "Still in use by ben."} with a space before it; empty if nobody else uses these GPUs. */
-    static String otherUsers(NodeView node, ReservationRequest request) {
+    private static String otherUsers(NodeView node, ReservationRequest request) {
         String users = Row.of(node)
                 .filter(row ->
                         row.gpu() != null && request.gpus().contains(row.gpu().index()))

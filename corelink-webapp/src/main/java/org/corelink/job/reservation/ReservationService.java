@@ -24,6 +24,7 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.queue.QueueReading;
 import org.corelink.job.queue.ReservationBook;
 import org.corelink.job.reservation.ReservationControl.Result;
+import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.NodeSources.NodeSource;
 import org.corelink.node.label.RestartNotice;
@@ -269,6 +270,9 @@ public final class ReservationService implements ReservationControl {
     private ReservationAnswer apply(Booking booking, boolean isOperator) {
         ReservationRequest request = booking.request();
         Instant start = booking.start();
+        if (!request.isEnd() && view.get().self().filter(SlurmNode::isEngineOf).isPresent()) {
+            return ReservationAnswer.SLURM;
+        }
         if (isRefusedForMaintenance(booking)) {
             return ReservationAnswer.MAINTENANCE;
         }

@@ -66,7 +66,7 @@ public final class ReservationSyntax {
                             NODE.name(),
                             NODE.label(),
                             "Run it on this node over SSH, or with any on the one with the most room. A queued job"
-                                    + " never moves. For one queue across nodes, use Slurm."),
+                                    + " never moves. With queue = slurm, any leaves the choice to Slurm."),
                     Option.value(
                             "--export",
                             "WHICH",

@@ -17,6 +17,7 @@ import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.cluster.search.SearchContext;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.reservation.ReservationControl.Result;
+import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.JsonFields;
@@ -73,13 +74,29 @@ final class ReserveAction {
                         "CoreLink hasn't read this node's GPUs yet. Try again in a few seconds."));
         NodeView asked =
                 options.node().isPresent() ? NodeNames.find(view, options.node().get()) : self;
+        if (SlurmNode.isEngineOf(asked)) {
+            throw new CommandException(
+                    CommandException.FAILED,
+                    ReservationMessages.useSlurm(
+                            SlurmNode.of(asked)
+                                    .map(SlurmNode::name)
+                                    .filter(_ -> options.node().isPresent()
+                                            || !options.gpus().isEmpty()),
+                            options.gpus().isEmpty()
+                                    ? options.count()
+                                    : options.gpus().size(),
+                            booking(List.of(0)),
+                            time.now()));
+        }
         NodeNames.requireReachable(desk, asked, VERB, request.arguments());
         if (!options.gpus().isEmpty()) {
             return submit(asked, options.gpus());
         }
         List<NodeView> nodes = options.node().isPresent()
                 ? List.of(asked)
-                : view.nodes().stream().filter(desk::canReach).toList();
+                : view.nodes().stream()
+                        .filter(each -> desk.canReach(each) && !SlurmNode.isEngineOf(each))
+                        .toList();
         NodeView node = picker.candidates(nodes, options.count()).stream()
                 .findFirst()
                 .orElseThrow(() -> notEnough(asked, nodes));
@@ -121,7 +138,7 @@ final class ReserveAction {
         return new LocalReply(
                 0,
                 options.json() ? json(held) : text(held),
-                ReservationMessages.otherUsers(node, booking.request()).strip());
+                ReservationMessages.warnings(node, booking.request()).strip());
     }
 
     private static boolean isShown(NodeView node, Booking booking) {

@@ -1,5 +1,6 @@
 package org.corelink.job.run;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -10,8 +11,10 @@ import org.corelink.cluster.NodeView;
 import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.reservation.ReservationService.Accounts;
+import org.corelink.job.slurm.SlurmNode;
 import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.LocalConnection;
 import org.corelink.ui.terminal.TerminalTime;
 
 /** What the queue checks before it takes a job, whether that is detached or not. All calls can block. */
@@ -66,6 +69,13 @@ record Admission(RunMessages messages, Accounts accounts) {
             throw new CommandException(
                     drained.isPresent() ? CommandException.NONE_FREE : CommandException.TOO_MANY,
                     (reason.get() + " " + (mayView(job) ? messages.others(question, search) : "")).strip());
+        }
+    }
+
+    void warnOfSlurm(LocalConnection connection) throws IOException {
+        Optional<String> warning = SlurmNode.warning(messages.self(), "job");
+        if (warning.isPresent()) {
+            connection.send(QueueProtocol.line("say " + warning.get()));
         }
     }
 

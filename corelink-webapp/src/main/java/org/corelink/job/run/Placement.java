@@ -22,12 +22,14 @@ import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobRecord;
+import org.corelink.job.QueueEngine;
 import org.corelink.job.cluster.GpuPause;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.queue.PendingReboot;
 import org.corelink.job.reservation.NodeNames;
+import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
@@ -46,7 +48,8 @@ import org.corelink.ui.terminal.SshTarget;
  *
  * <p>The command {@code place} takes the caller's process ID, the node or {@code any}, the number of GPUs, the search, the IDs of nodes
  * that have failed, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
- * another node its SSH target and IP address. A line before that can start with {@code note}, and is for the user.
+ * another node its SSH target and IP address. A line before that can start with {@code note}, and is for the user. With
+ * {@code queue = slurm}, the only line can be {@code slurm}: the client then submits the job here, and names the node.
  *
  * <p>The command {@code avoid} takes a context, or an empty one for a failed connection, and the IDs of the nodes that refused.
  */
@@ -78,6 +81,7 @@ public final class Placement {
     private final Map<String, Instant> lastChoices = new HashMap<>();
 
     private final Supplier<List<GpuPause>> pauses;
+    private final QueueEngine engine;
     private final RefusedNodes refused = new RefusedNodes();
 
     private record Choice(NodeId node, String user, int gpus, Instant time) {}
@@ -93,7 +97,9 @@ public final class Placement {
     public Placement(
             Supplier<ClusterView> view,
             Function<Predicate<JobPart>, List<JobPart>> records,
-            Supplier<List<GpuPause>> pauses) {
+            Supplier<List<GpuPause>> pauses,
+            QueueEngine engine) {
+        this.engine = engine;
         this.view = view;
         this.pauses = pauses;
         this.records = records;
@@ -109,6 +115,9 @@ public final class Placement {
             return LocalReply.notUnderstood();
         }
         try {
+            if (isForSlurm(words.get(1))) {
+                return LocalReply.ok("slurm");
+            }
             return LocalReply.ok(
                     words.get(1).equals(ANY)
                             ? placeAnywhere(question(request.caller(), words), Instant.now())
@@ -119,6 +128,15 @@ public final class Placement {
         } catch (CommandException e) {
             return LocalReply.failure(e.code(), String.valueOf(e.getMessage())).withPrintableError();
         }
+    }
+
+    /** Only a node that is known to be outside of Slurm is reached over SSH. */
+    private boolean isForSlurm(String name) throws CommandException {
+        if (engine != QueueEngine.SLURM || name.equals(ANY)) {
+            return engine == QueueEngine.SLURM;
+        }
+        NodeView node = NodeNames.find(view.get(), name);
+        return node.self() || !isTrusted(node) || SlurmNode.of(node).isPresent();
     }
 
     private synchronized LocalReply avoid(LocalRequest request) {
@@ -222,7 +240,7 @@ public final class Placement {
         return suitable;
     }
 
-    /** The node with the most free GPUs to spare, or else with the shortest queue for its size. One that is about to reboot, or whose GPUs are paused, comes last. */
+    /** The node with the most free GPUs to spare, or else with the shortest queue for its size. One that Slurm manages, that is about to reboot, or whose GPUs are paused, comes last. */
     private Optional<NodeView> choose(List<NodeView> nodes, int count, GpuSearch search, Instant now) {
         Map<NodeId, List<JobPart>> jobs = records
                 .apply(part -> part.record().labels().starter().isRun())
@@ -233,6 +251,7 @@ public final class Placement {
         return nodes.stream()
                 .map(node -> load(node, jobs.getOrDefault(node.id(), List.of()), count, search, now))
                 .max(Comparator.comparing((Load load) -> load.size >= count)
+                        .thenComparing(load -> SlurmNode.of(load.node).isEmpty())
                         .thenComparing(load -> !PendingReboot.isOn(load.node))
                         .thenComparingDouble(Load::rank)
                         .thenComparing(load -> load.node.self()))

@@ -37,8 +37,11 @@ public final class RunService {
     private final JobRecorder recorder;
     private final RunMessages messages;
     private final Admission admission;
+    private final SlurmService slurm;
 
-    public RunService(RunQueue queue, JobRecorder recorder, RunMessages messages, Accounts accounts) {
+    public RunService(
+            RunQueue queue, JobRecorder recorder, RunMessages messages, Accounts accounts, SlurmService slurm) {
+        this.slurm = slurm;
         this.queue = queue;
         this.recorder = recorder;
         this.messages = messages;
@@ -47,11 +50,17 @@ public final class RunService {
 
     public List<LocalCommand> commands() {
         List<QueueProtocol.Request> requests = new ArrayList<>(new RunnerService(queue.detached, recorder).requests());
-        requests.addAll(new SubmitService(queue.detached, recorder.stored(), admission).requests());
-        requests.add(QueueProtocol.Request.of("run", RunQuestion.FIELDS, (message, client, connection) -> {
-            RunQuestion question = RunQuestion.of(message);
-            answer(question, question.toRequest(client, null), connection);
-        }));
+        requests.addAll(new SubmitService(queue.detached, recorder.stored(), admission, slurm).requests());
+        requests.addAll(slurm.requests());
+        requests.add(QueueProtocol.Request.of(
+                "run", RunQuestion.FIELDS + " " + SlurmService.FIELDS, (message, client, connection) -> {
+                    RunQuestion question = RunQuestion.of(message);
+                    RunRequest job = question.toRequest(client, null);
+                    // A command that was queued before the setting was changed keeps its position.
+                    if (recorder.isOpen(client) || !slurm.handOver(message, question, job, connection)) {
+                        answer(question, job, connection);
+                    }
+                }));
         return List.of(
                 new LocalCommand.Queued(QueueProtocol.GREETING, new QueueProtocol(requests)::serve),
                 // A server that doesn't know the greeting refuses this command, so no client has to guess from silence.
@@ -76,6 +85,9 @@ public final class RunService {
         QueueProtocol.reportRefusal(connection, () -> {
             RunQuestion question = RunQuestion.read(connection.input());
             RunningProcess process = QueueProtocol.client(question.pid(), connection);
+            if (!recorder.isOpen(process) && question.waited().compareTo(RETURN) < 0) {
+                slurm.refuseNewJob();
+            }
             answer(
                     question,
                     question.toRequest(process, question.submission().isDetached() ? wrapperOf(process) : null),
@@ -104,6 +116,7 @@ public final class RunService {
                 isNew ? messages::isReady : () -> messages.view().get().self().isPresent());
         if (isNew) {
             admission.check(question, job, search, hasWaited);
+            admission.warnOfSlurm(connection);
         }
         if (question.end() != null) {
             connection.send("say " + RunMessages.limit(question) + "\nfor " + question.endText());

@@ -67,13 +67,15 @@ record RunnerService(DetachedQueue queue, JobRecorder recorder) {
         RunningProcess supervisor = RunningProcess.find(message.number("supervisor"))
                 .filter(found -> found.uid() == client.uid())
                 .orElse(client);
-        String note = message.has("changed")
-                ? job.get().stored.request().script()
-                        + " was changed between the job's submission and its start. The job got the new version."
-                : "";
+        String note =
+                message.has("changed") ? changed(job.get().stored.request().script()) : "";
         connection.send(queue.claim(job.get(), client, supervisor, program, note)
                 .map(lines -> note.isEmpty() ? lines : "say Warning: " + note + "\n" + lines)
                 .orElse("later"));
+    }
+
+    static String changed(String script) {
+        return script + " was changed between the job's submission and its start. The job got the new version.";
     }
 
     private void skip(QueueMessage message, RunningProcess client, LocalConnection connection)

@@ -24,7 +24,7 @@ import org.corelink.ui.terminal.LocalConnection;
 
 /** Serves the requests of {@code run -d} and {@code rerun}. The server never opens the job file. */
 @Impure
-record SubmitService(DetachedQueue queue, StoredJobs records, Admission admission) {
+record SubmitService(DetachedQueue queue, StoredJobs records, Admission admission, SlurmService slurm) {
     /** A job whose GPUs are free should be running when its ID is printed. */
     private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
@@ -32,7 +32,8 @@ record SubmitService(DetachedQueue queue, StoredJobs records, Admission admissio
         return List.of(
                 QueueProtocol.Request.of(
                         "submit",
-                        RunQuestion.FIELDS + " file log script checksum private port rerun-of repeated",
+                        RunQuestion.FIELDS + " file log script checksum private port rerun-of repeated "
+                                + SlurmService.FIELDS,
                         this::submit),
                 QueueProtocol.Request.of("withdraw", "job file", this::withdraw),
                 QueueProtocol.Request.of("link", "job file rerun-as", this::link));
@@ -48,14 +49,19 @@ record SubmitService(DetachedQueue queue, StoredJobs records, Admission admissio
             throw CommandException.usage("The job file's path can have at most " + JobCommand.MAX_PATH_LENGTH
                     + " printable characters. Set XDG_STATE_HOME to another directory.");
         }
-        Admission.awaitStart(messages::isReady);
         Optional<JobRecord> earlier =
                 message.has("repeated") ? records.find(request.user(), message.text("file")) : Optional.empty();
         if (earlier.isPresent()) {
+            Admission.awaitStart(messages::isReady);
             connection.send(acceptance(earlier.get().number(), earlier.get().labels()));
             return;
         }
+        if (slurm.handOver(message, question, request, connection)) {
+            return;
+        }
+        Admission.awaitStart(messages::isReady);
         admission.check(question, request, search, false);
+        admission.warnOfSlurm(connection);
         Runners.Choice choice =
                 queue.runners.choose(client, request.user(), message.has("private"), message.text("port"), connection);
         QueuedJob job = queue.add(describe(message, question, request, choice.runner()), search);

@@ -46,7 +46,9 @@ public record Reservation(
         SLURM,
         KUBERNETES,
         /** Jobs that can't be identified may have them. */
-        UNKNOWN
+        UNKNOWN,
+        /** Nobody has them, but their scheduler has taken the node out of service. Earlier releases read this as {@link #UNKNOWN}. */
+        CLOSED
     }
 
     public Reservation {
@@ -87,9 +89,14 @@ public record Reservation(
                         List.copyOf(gpus), LegacyText.UNKNOWN_USER, null, purpose, null, Scheduler.UNKNOWN, ""));
     }
 
-    /** Whether it stands for jobs that may have these GPUs: see {@link #unknown}. */
+    /** The GPUs of a node that is drained or down in its scheduler. */
+    public static Reservation closed(List<Integer> gpus, String purpose) {
+        return new Reservation(gpus, LegacyText.UNKNOWN_USER, null, purpose, null, Scheduler.CLOSED, "");
+    }
+
+    /** Whether no known user has these GPUs: see {@link #unknown} and {@link #closed}. */
     public boolean isUnidentified() {
-        return scheduler == Scheduler.UNKNOWN;
+        return scheduler == Scheduler.UNKNOWN || scheduler == Scheduler.CLOSED;
     }
 
     /** Whether it belongs to a Slurm job, a pod or a running job, so that nobody can change it here. */
@@ -100,7 +107,7 @@ public record Reservation(
     /** Why its GPUs are not free. */
     public Reason reason() {
         if (isUnidentified()) {
-            return Reason.UNIDENTIFIED_JOB;
+            return scheduler == Scheduler.CLOSED ? Reason.MAINTENANCE : Reason.UNIDENTIFIED_JOB;
         }
         return job() ? Reason.JOB : Reason.RESERVED;
     }

@@ -16,5 +16,7 @@ public enum ReservationAnswer {
     /** The node could not store it. Its log has the cause. */
     FAILED,
     /** The node is in maintenance at that time. */
-    MAINTENANCE
+    MAINTENANCE,
+    /** The node has {@code queue = slurm}. */
+    SLURM
 }

@@ -31,7 +31,7 @@ final class ControllerCache {
 
     private Map<String, LocalJob> lastLocal = Map.of();
     private @Nullable String node;
-    private NodeUsage usage = new NodeUsage("", 0);
+    private NodeUsage usage = new NodeUsage("", 0, "");
     private @Nullable String failure;
     private Instant nodeAsked = Instant.EPOCH;
     private Instant jobsAsked = Instant.EPOCH;
@@ -39,6 +39,16 @@ final class ControllerCache {
     /** The jobs by ID. While the controller can't be asked, they are those of its last response. */
     Map<String, SlurmJob> jobs() {
         return jobs;
+    }
+
+    /** See {@link NodeUsage#closure}. */
+    String closure() {
+        return usage.closure();
+    }
+
+    /** Slurm's name of this node; empty while the controller can't be asked. */
+    Optional<String> node() {
+        return Optional.ofNullable(node);
     }
 
     /** Why the last request failed; empty if it didn't. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +29,8 @@ final class ScontrolOutput {
     private static final Pattern TIMES = Pattern.compile("(?md)^ {3}StartTime=(\\S++) EndTime=(\\S++)");
     private static final Pattern NODES =
             Pattern.compile("(?md)^ {5}Nodes=(\\S++) CPU_IDs=\\S*+ Mem=\\S++ GRES=(\\S*+)");
+    private static final Pattern NODE_STATE = Pattern.compile("(?md)^ {3}State=(\\S++)");
+    private static final Pattern CLOSED = Pattern.compile("(?<![a-z_])(?:down|drain|fail|inval|maint|reboot)");
     private static final Pattern USED = Pattern.compile("(?md)^ {3}GresUsed=(\\S*+)");
 
     /** An item of a GRES list that stands for GPUs: {@code gpu:a100:2(IDX:0-1)}, {@code shard:3(2/2,1/2)}, {@code gpu:(null):0}. */
@@ -58,19 +61,37 @@ final class ScontrolOutput {
 
     private ScontrolOutput() {}
 
-    /** The GPUs, shards and MPS shares in use. */
-    record NodeUsage(String text, long units) {}
+    /**
+     * The GPUs, shards and MPS shares in use.
+     *
+     * @param closure why Slurm starts no jobs on the node, such as {@code drained}; empty if it does
+     */
+    record NodeUsage(String text, long units, String closure) {}
 
     static NodeUsage node(String output) throws IOException {
         if (!output.startsWith("NodeName=")) {
             throw new IOException("unexpected output from scontrol show node");
         }
         // The line is missing if the cluster has no GRES.
-        return usage(first(USED, output).orElse(""));
+        return usage(first(USED, output).orElse(""), first(NODE_STATE, output).orElse(""));
     }
 
-    static NodeUsage usage(String used) {
-        return new NodeUsage(used, units(gpuItems(used)));
+    /** From sinfo's fields GresUsed and StateLong. */
+    static NodeUsage nodeLine(String line) {
+        String[] fields = line.split("\\s++", 2);
+        return usage(fields[0], fields.length > 1 ? fields[1] : "");
+    }
+
+    /** The state can be {@code draining}, {@code down*} or {@code IDLE+DRAIN}. POWERED_DOWN is only about saving energy. */
+    private static NodeUsage usage(String used, String state) {
+        String closure = CLOSED.matcher(state.toLowerCase(Locale.ROOT))
+                .results()
+                .findFirst()
+                .map(found -> found.group().equals("down")
+                        ? "down"
+                        : found.group().equals("maint") ? "in maintenance" : "drained")
+                .orElse("");
+        return new NodeUsage(used, units(gpuItems(used)), closure);
     }
 
     /**

@@ -1,25 +1,30 @@
 package org.corelink.node.slurm;
 
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.node.exec.Command;
 import org.corelink.node.exec.ProgramResult;
 import org.corelink.node.exec.ProgramRunner;
 import org.corelink.node.linux.HostCounters;
 import org.corelink.node.slurm.ScontrolOutput.NodeUsage;
+import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 
 /** Runs Slurm's commands. {@code scontrol show} downloads the records of all nodes, so polling uses {@code sinfo} and {@code squeue}.
  * Each method throws an IOException with the cause if it gets no usable response. */
-record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) {
+@Impure
+record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) implements SlurmCluster {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Pattern JOB_ID = Pattern.compile("[0-9]{1,10}");
     private static final Pattern NODE_NAME = Pattern.compile("\\w[\\w.-]{0,254}");
+    private static final SecureRandom RANDOM = new SecureRandom();
     private static final int NOT_FOUND = 127;
     private static final int MAX_ERROR_LENGTH = 200;
 
@@ -41,11 +46,16 @@ record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) {
 
     NodeUsage usage(String node) throws IOException, InterruptedException {
         Optional<String> used = lines(
-                        "sinfo", "--all", "--noheader", "--Node", "--nodes=" + node, "--Format=GresUsed:4096")
+                        "sinfo",
+                        "--all",
+                        "--noheader",
+                        "--Node",
+                        "--nodes=" + node,
+                        "--Format=GresUsed:4096,StateLong:40")
                 .findFirst();
         // sinfo prints nothing for an unknown node, or if PrivateData hides its partitions.
         return used.isPresent()
-                ? ScontrolOutput.usage(used.get())
+                ? ScontrolOutput.nodeLine(used.get())
                 : ScontrolOutput.node(output("scontrol", "--all", "--details", "show", "node", node));
     }
 
@@ -77,6 +87,58 @@ record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) {
     List<String> jobNames() throws IOException, InterruptedException {
         return output("squeue", "--all", "--noheader", "--nodelist=localhost", "--format=%i")
                 .lines()
+                .toList();
+    }
+
+    @Override
+    public List<SlurmRow> jobs() throws IOException, InterruptedException {
+        String separator = separator();
+        String format = SlurmRow.SQUEUE_FIELDS.stream()
+                .map(field -> field + ":" + separator)
+                .collect(Collectors.joining(","));
+        return SlurmRow.parse(
+                output("squeue", "--all", "--noheader", "--array", "--states=all", "--sort=-p,i", "--Format=" + format),
+                separator,
+                SlurmRow.SQUEUE_FIELDS);
+    }
+
+    private static String separator() {
+        return "@" + Long.toHexString(RANDOM.nextLong()) + "@";
+    }
+
+    @Override
+    public boolean hidesJobs() throws IOException, InterruptedException {
+        return output("scontrol", "show", "config")
+                .lines()
+                .anyMatch(line -> line.startsWith("PrivateData ") && line.contains("jobs"));
+    }
+
+    @Override
+    public Optional<SlurmRow> accounted(String id) throws IOException, InterruptedException {
+        String separator = separator();
+        ProgramResult result = run(
+                "sacct",
+                "--allusers",
+                "--allocations",
+                "--noheader",
+                "--parsable",
+                "--delimiter=" + separator,
+                "--jobs=" + id,
+                "--format=" + String.join(",", SlurmRow.SACCT_FIELDS));
+        if (result instanceof ProgramResult.Ended ended && ended.errors().contains("storage is disabled")) {
+            return Optional.empty();
+        }
+        return SlurmRow.parse(output("sacct", result), separator, SlurmRow.SACCT_FIELDS).stream()
+                .filter(row -> row.id().equals(id) && row.status().isOver())
+                .reduce((_, later) -> later);
+    }
+
+    @Override
+    public List<String> nodeNames() throws IOException, InterruptedException {
+        return output("sinfo", "--all", "--noheader", "--Node", "--format=%N")
+                .lines()
+                .map(String::strip)
+                .distinct()
                 .toList();
     }
 

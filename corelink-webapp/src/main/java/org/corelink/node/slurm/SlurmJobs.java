@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import org.corelink.node.exec.ChildProcess;
 import org.corelink.node.exec.ProgramRunner;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.source.DeviceNodes;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.ProcessTable;
 import org.corelink.node.linux.RootProcesses;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.AllocationSource;
 import org.corelink.node.reservation.Allocations;
 import org.corelink.node.reservation.Reservation;
@@ -39,6 +41,9 @@ public final class SlurmJobs implements AllocationSource {
     /** An end that is closer than this could pass before the next read, while the job keeps running. */
     private static final Duration MIN_TIME_LEFT = Duration.ofSeconds(20);
 
+    /** Enough for a queue of 50,000 jobs. */
+    private static final int MAX_OUTPUT_BYTES = 32 << 20;
+
     private final Path root;
     private final Map<String, String> environment;
     private final ProgramRunner runner;
@@ -46,6 +51,7 @@ public final class SlurmJobs implements AllocationSource {
     private final RootProcesses daemons;
     private final SlurmProcesses processes;
     private ControllerCache controller = new ControllerCache();
+    private volatile Optional<String> nodeName = Optional.empty();
 
     /**
      * The jobs of the host with this root directory, which is {@code /} outside tests.
@@ -59,6 +65,14 @@ public final class SlurmJobs implements AllocationSource {
         this.clock = clock;
         this.daemons = new RootProcesses(ProcessTable.under(root), NODE_DAEMON + "|" + SlurmProcesses.STEP_DAEMON);
         this.processes = new SlurmProcesses(root);
+    }
+
+    public static SlurmJobs ofHost() {
+        return new SlurmJobs(
+                Path.of("/"),
+                System.getenv(),
+                (command, _) -> ChildProcess.start(command, MAX_OUTPUT_BYTES).await(),
+                InstantSource.system());
     }
 
     @Override
@@ -76,6 +90,7 @@ public final class SlurmJobs implements AllocationSource {
                 && local.isEmpty()
                 && (controller.jobs().isEmpty() || controller.failure().isPresent())) {
             controller = new ControllerCache();
+            nodeName = Optional.empty();
             return Allocations.NO_SCHEDULER;
         }
         if (gpus.isEmpty()) {
@@ -83,6 +98,7 @@ public final class SlurmJobs implements AllocationSource {
         }
         SlurmInstallation slurm = SlurmInstallation.find(root, environment, slurmd);
         controller.update(new SlurmCommands(slurm, runner), local, skipCache, clock.instant());
+        nodeName = controller.node().or(() -> nodeName).or(() -> Optional.of(""));
         Findings findings = new Findings(slurm, gpus);
         controller.jobs().values().forEach(findings::add);
         // Otherwise the known jobs hold all GPUs that are in use, which proves that the others hold none.
@@ -96,6 +112,34 @@ public final class SlurmJobs implements AllocationSource {
         return findings.result();
     }
 
+    /** Slurm's name of this node at the last read, or the empty string if that is unknown; empty unless Slurm manages its GPUs. Any thread. */
+    public Optional<String> nodeName() {
+        return nodeName;
+    }
+
+    /** Also works on a node without slurmd. */
+    public SlurmCluster cluster() throws IOException {
+        return commands();
+    }
+
+    private SlurmCommands commands() throws IOException {
+        return new SlurmCommands(SlurmInstallation.find(root, environment, nodeDaemon(daemons.scan(false))), runner);
+    }
+
+    /** Whether slurmd runs on this node. */
+    public boolean hasNodeDaemon() throws IOException {
+        return nodeDaemon(daemons.scan(true)) != null;
+    }
+
+    /** Whether the process is the batch script of a job. Slurm 26.05 has other IDs in the titles of its daemons, so this can't tell which. */
+    public static boolean isBatchScript(LinuxProcess process) {
+        return process.parent()
+                .filter(parent -> parent.name().equals(SlurmProcesses.STEP_DAEMON))
+                .flatMap(parent -> RunningProcess.find(parent.pid()))
+                .filter(parent -> parent.uid() == 0)
+                .isPresent();
+    }
+
     /** Asks the controller for the names of all jobs on this node, with or without GPUs. Empty if slurmd isn't running. */
     public List<String> jobNames() throws IOException, InterruptedException {
         LinuxProcess slurmd = nodeDaemon(daemons.scan(true));
@@ -106,8 +150,7 @@ public final class SlurmJobs implements AllocationSource {
 
     /** Asks the controller about one job; empty if it has forgotten the job. */
     public Optional<SlurmStatus> describe(String id) throws IOException, InterruptedException {
-        return new SlurmCommands(SlurmInstallation.find(root, environment, nodeDaemon(daemons.scan(false))), runner)
-                .describe(id);
+        return commands().describe(id);
     }
 
     private static @Nullable LinuxProcess nodeDaemon(List<LinuxProcess> running) {
@@ -198,6 +241,9 @@ public final class SlurmJobs implements AllocationSource {
                     .ifPresent(cause -> warnings.add("Can't query the Slurm controller (" + cause
                             + "). Until it responds, only new batch jobs can be identified. See"
                             + " \"Slurm\" in the manual."));
+            if (!controller.closure().isEmpty()) {
+                unknown.add(Reservation.closed(all, "Slurm: node is " + controller.closure()));
+            }
             return new Allocations(true, identified, unknown, warnings);
         }
     }

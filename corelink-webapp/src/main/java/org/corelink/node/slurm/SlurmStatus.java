@@ -62,6 +62,16 @@ public record SlurmStatus(
         return signal == 0 ? new ExitReason.Code(first) : new ExitReason.Signal(signal);
     }
 
+    /** Whether it waits to start, also for a second time. */
+    public boolean isWaiting() {
+        return Set.of("PENDING", "REQUEUED", "REQUEUE_HOLD", "REQUEUE_FED", "RESV_DEL_HOLD", "SPECIAL_EXIT")
+                .contains(state);
+    }
+
+    public boolean isOver() {
+        return !isWaiting() && !isActive();
+    }
+
     /** Whether it still has its allocation, or is giving it up. */
     public boolean isActive() {
         return Set.of(

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.corelink.auth.LoginLinkMode;
 import org.corelink.cluster.history.metric.EnergyPrice;
 import org.corelink.cluster.history.metric.HistorySize;
+import org.corelink.job.QueueEngine;
 import org.corelink.job.QueueOrder;
 import org.corelink.node.clock.NtpServer;
 import org.corelink.node.gpu.source.ProcessKindRule;
@@ -79,6 +80,14 @@ public record ConsoleSettings(
                 description = "Track GPU time per user, and share users and processes with an encrypted cluster:"
                         + " yes or no (default: ${DEFAULT-VALUE}).")
         boolean people,
+
+        @ConsoleOption(
+                name = "--queue",
+                value = "ENGINE",
+                standard = "builtin",
+                description = "Who runs the jobs of corelink run: builtin for this node's own queue, or slurm (default:"
+                        + " ${DEFAULT-VALUE}).")
+        QueueEngine queue,
 
         @ConsoleOption(
                 name = "--queue-order",

@@ -81,6 +81,25 @@ public final class ClientSteps {
         return add("rerun", Stream.of(number, id, file, isQueued ? "queued" : "over", node, isJson ? "json" : "text"));
     }
 
+    /** Has Slurm cancel jobs. If it refuses, the command exits. */
+    public ClientSteps cancelInSlurm(List<String> ids, boolean isForced) {
+        return ids.isEmpty()
+                ? this
+                : add("scancel", Stream.concat(Stream.of(isForced ? "KILL" : "TERM"), ids.stream()));
+    }
+
+    /**
+     * For a job that was handed to Slurm, but has no record: the client looks for the caller's own files.
+     *
+     * @param step {@code result}, {@code log} or {@code rerun}, as {@code lib/slurm-steps} describes them
+     * @param missing what to report if there are none
+     */
+    public ClientSteps fromJobFile(String step, String slurmJob, CommandException missing, String... arguments) {
+        return add(
+                "slurm-" + step,
+                Stream.concat(Stream.of(slurmJob, missing.code(), missing.getMessage()), Stream.of(arguments)));
+    }
+
     /** Runs a command of {@code corelink} on another node. */
     public ClientSteps forward(NodeView node, String verb, List<String> arguments) throws CommandException {
         return add(

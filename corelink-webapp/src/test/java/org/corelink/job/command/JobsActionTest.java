@@ -25,9 +25,11 @@ import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
+import org.corelink.job.QueueEngine;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobPeriod;
+import org.corelink.job.slurm.SlurmListing;
 import org.corelink.ui.table.TerminalSyntax;
 import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.ClientTerminal;
@@ -68,7 +70,13 @@ class JobsActionTest {
         tracker.replicas().useOwn(self.id(), "ws1", records);
         var _ = tracker.look(view, new Moment(now, 0));
         return JobLookup.of(
-                tracker, view, new Caller(1_000, user, Set.of(Role.VIEWER, Role.ADMIN), false, Optional.empty()));
+                tracker,
+                view,
+                new Caller(1_000, user, Set.of(Role.VIEWER, Role.ADMIN), false, Optional.empty()),
+                new SlurmListing(QueueEngine.BUILTIN, () -> {
+                    throw new AssertionError("This node has no Slurm.");
+                }),
+                now);
     }
 
     private String jobs(String user, boolean isTerminal, String... words) throws Exception {

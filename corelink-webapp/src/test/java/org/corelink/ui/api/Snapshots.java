@@ -44,6 +44,7 @@ import org.corelink.gossip.GossipStatus;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.RejectReason;
+import org.corelink.job.QueueEngine;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobListResource;
 import org.corelink.job.list.JobResources;
@@ -51,6 +52,7 @@ import org.corelink.job.reservation.ReservationControl;
 import org.corelink.job.reservation.ReservationControl.Result;
 import org.corelink.job.reservation.ReservationResources;
 import org.corelink.job.reservation.SamplePlan;
+import org.corelink.job.slurm.SlurmListing;
 import org.corelink.node.Detail;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
@@ -137,7 +139,10 @@ public final class Snapshots {
                                 new ReservationResources(NO_RESERVATIONS).routes(),
                                 new HistoryResources(histories, stored).routes(),
                                 new JobResources(runs()).routes(),
-                                new JobListResource(runs()).routes(),
+                                new JobListResource(runs(), new SlurmListing(QueueEngine.BUILTIN, () -> {
+                                            throw new AssertionError("No node has Slurm.");
+                                        }))
+                                        .routes(),
                                 new PeopleResources(USAGE).routes(),
                                 List.of(SampleDifferences.route(), SampleSites.route(), SampleWake.route()),
                                 SampleModels.routes())

@@ -1,0 +1,278 @@
+package org.corelink.host.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.real.RealHost.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.corelink.host.real.RealHost.Result;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** CoreLink's commands with {@code queue = slurm}, on one host without an accounting database. */
+@RealPrograms("slurm")
+class SlurmEngineIT {
+    private static RealLan lan;
+    private static RealHost host;
+    private static Slurm slurm;
+
+    @BeforeAll
+    static void boot(@TempDir Path directory) throws IOException {
+        lan = new RealLan(directory);
+        host = lan.boot("gpu1");
+        host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+        slurm = Slurm.start(host, true);
+        slurm.setQueue("slurm");
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        lan.close();
+    }
+
+    @AfterEach
+    void cancelJobs() throws IOException {
+        slurm.cancelAll();
+    }
+
+    private static String anna(String script) throws IOException {
+        return host.runAs("anna", script);
+    }
+
+    private static Result tryAnna(String script) throws IOException {
+        return host.tryAs("anna", script);
+    }
+
+    private static JsonNode job(String id) throws IOException {
+        return RealHost.JSON
+                .readTree(anna("corelink jobs --json " + id))
+                .path("jobs")
+                .path(0);
+    }
+
+    private static String occupyAll() throws IOException {
+        return slurm.sbatch("ben", "--gres=gpu:4 --wrap 'sleep 600'");
+    }
+
+    @Test
+    void detachedJobKeepsItsSettingsLogAndCauseThroughARerun() throws IOException {
+        host.write("/home/anna/job.sh", """
+            printf '[%s]' "$@" "$TOKEN" "$LR" "$(umask)" "$(ulimit -n)" "${SLURM_NTASKS-no tasks}" "$CORELINK_JOB_ID"
+            echo; echo 'RuntimeError: CUDA out of memory. Tried to allocate 2.00 GiB'; exit 3
+            """);
+        String id = anna(
+                "export TOKEN=secret; umask 027; ulimit -Sn 500; corelink run -d -n 2 --output 'a %j.log' LR=1 -- sh"
+                        + " job.sh 'a  b' '$x' ''");
+
+        assertThat(id).matches("slurm/[0-9]+");
+        assertThat(tryAnna("corelink wait " + id))
+                .isEqualTo(new Result(3, id + " (job.sh) failed: exit code 3 (out of GPU memory)"));
+        assertThat(job(id).at("/nodes/0/gpus")).hasSize(2);
+        String again = anna("corelink rerun " + id);
+        assertThat(tryAnna("corelink wait " + again).exitCode()).isEqualTo(3);
+
+        assertThat(anna("corelink logs " + again))
+                .contains(Stream.of(id, again)
+                        .map(each -> "[a  b][$x][][secret][1][0027][500][no tasks][" + each + "]")
+                        .toList());
+        assertThat(anna("stat -c %a 'a %j.log'")).isEqualTo("600");
+        assertThat(job(id).path("rerunAs").asText()).isEqualTo(again);
+        assertThat(job(again).path("rerunOf").asText()).isEqualTo(id);
+        assertThat(host.tryAs("ben", "corelink logs " + id).output()).contains("another user's job");
+    }
+
+    @Test
+    void foregroundJobHasItsInputAndExitCode() throws IOException {
+        Result result = tryAnna(
+                "echo text | corelink run -n 2 A='b c' -- sh -c 'cat; echo $A $CUDA_VISIBLE_DEVICES $CORELINK_JOB_ID;"
+                        + " exit 5' 2>/dev/null");
+
+        assertThat(result.exitCode()).isEqualTo(5);
+        assertThat(result.output()).matches("text\nb c 0,1 slurm/[0-9]+");
+        occupyAll();
+        assertThat(tryAnna("corelink run --no-wait -- true").exitCode()).isEqualTo(7);
+    }
+
+    @Test
+    void waitingJobsAreListedMovedAndCancelled() throws IOException {
+        String holder = occupyAll();
+        String id = anna("corelink run -d --name later -- true");
+        String plain = "slurm/" + anna("sbatch --parsable --hold --gpus=2 -J 'x|1' --wrap true");
+
+        await(() -> assertThat(anna("corelink jobs --long mine queued"))
+                .containsPattern(id + " +queued #1 +anna +later .* Slurm's reason: Resources")
+                .containsPattern(plain + " +queued #2 +anna +x\\|1 +slurm +2 .* JobHeldUser"));
+        await(() -> assertThat(host.api("jobs?q=queued").findValuesAsText("shortId"))
+                .containsExactly(id, plain));
+        assertThat(anna("corelink logs " + id)).endsWith("is still queued.");
+        assertThat(host.tryAs("ben", "corelink kill " + id).exitCode()).isOne();
+        assertThat(anna("corelink rerun " + id + " --node any")).startsWith("corelink: Cancelled " + id);
+        assertThat(tryAnna("corelink wait " + id)).isEqualTo(new Result(125, id + " (later) stopped: cancelled"));
+        assertThat(anna("corelink kill --yes mine queued").lines())
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("Cancelled slurm/"));
+        assertThat(host.run("squeue --noheader --format=%i")).isEqualTo(holder);
+    }
+
+    @Test
+    void killedJobsGetTimeToSaveUnlessForced() throws IOException {
+        String saving =
+                anna("corelink run -d -- sh -c 'trap \"sleep 0.5; echo saved; exit\" TERM; echo up; sleep 600 & wait'");
+        String deaf = anna("corelink run -d -- sh -c 'trap \"\" TERM; echo up; sleep 600'");
+        await(() -> assertThat(anna("corelink logs " + saving + "; corelink logs " + deaf))
+                .isEqualTo("up\nup"));
+
+        assertThat(anna("corelink kill " + saving + "; corelink kill --force " + deaf)
+                        .lines())
+                .allMatch(line -> line.startsWith("Killed slurm/"));
+
+        assertThat(anna("corelink logs " + saving)).contains("saved");
+        assertThat(List.of(job(saving), job(deaf)))
+                .allMatch(job -> job.path("state").asText().equals("stopped"));
+    }
+
+    @Test
+    void aMissingDirectoryFailsTheJob() throws IOException {
+        String holder = occupyAll();
+        String id = anna("mkdir gone; cd gone; corelink run -d -- touch /tmp/ran; rmdir ../gone");
+        host.run("scancel " + holder);
+
+        assertThat(tryAnna("corelink wait " + id).exitCode()).isOne();
+        assertThat(anna("[ ! -e /tmp/ran ] && corelink logs " + id)).contains("Can't enter the job's directory");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        corelink run -d --no-wait true                  | 2 | can't be used with --no-wait
+        corelink run --for 1h true                      | 2 | SBATCH_TIMELIMIT
+        corelink run -d --search gpu=1 true             | 2 | Slurm chooses the GPUs
+        corelink run -d cat <(echo)                     | 2 | open files
+        SBATCH_ARRAY_INX=1-3 corelink run -d true       | 2 | SBATCH_ARRAY_INX
+        corelink run -d --node any --search a100 true   | 6 | that can match
+        corelink run --node any -n 5 true               | 6 | 5 GPUs
+        SBATCH_PARTITION=none corelink run -d true      | 4 | Invalid partition name
+        SBATCH_PARTITION=none corelink run true         | 4 | Invalid partition name
+        corelink reserve 2 --for 90m                    | 1 | salloc --gres=gpu:2 --time=90
+        corelink wait slurm/99999                       | 2 | doesn't list job 99999
+        corelink kill slurm/99999                       | 2 | doesn't list job 99999
+        """)
+    void refusalsGiveTheReasonAndLeaveNothing(String command, int code, String reason) throws IOException {
+        String files = "find .local -type f 2>/dev/null | sort; squeue --noheader";
+        String before = anna(files);
+
+        Result result = tryAnna(command);
+
+        assertThat(result.output()).contains(reason);
+        assertThat(result.exitCode()).isEqualTo(code);
+        assertThat(anna(files)).isEqualTo(before);
+    }
+
+    @Test
+    void controllerOutagesAreReportedAndOutlasted() throws IOException {
+        String holder = occupyAll();
+        String id = anna("corelink run -d -- true");
+        host.spawn("anna", "sh -c 'corelink wait " + id + "; echo $? >waited'");
+        await(() -> host.run("pgrep -f 'sleep [0-9.]+$' -u anna"));
+        host.run("pkill -STOP slurmctld");
+        try {
+            Result unknown = tryAnna("corelink run -d --name unknown -- true");
+            assertThat(unknown.output()).contains("may have been submitted");
+            assertThat(unknown.exitCode()).isEqualTo(255);
+            host.run("pkill -CONT slurmctld; systemctl stop slurmctld");
+
+            for (String command :
+                    List.of("run -d -- touch fallback", "run -- touch fallback", "kill 1", "wait mine", "kill " + id)) {
+                Result result = tryAnna("corelink " + command);
+                assertThat(result.output()).as(command).contains("controller");
+                assertThat(result.exitCode()).as(command).isEqualTo(4);
+            }
+            assertThat(anna("corelink jobs")).contains("Slurm's queue can't be read");
+        } finally {
+            host.run("pkill -CONT slurmctld || true; systemctl start slurmctld");
+        }
+        await(() -> host.run("scancel " + holder));
+        await(() -> assertThat(anna("[ ! -e fallback ] && cat waited")).isEqualTo("0"));
+    }
+
+    @Test
+    void resultsOutlastSlurmsMemoryAndTheServer() throws IOException {
+        slurm.restart(true, "MinJobAge=2");
+        try {
+            String recorded = anna("corelink run -d -- sh -c 'exit 3'");
+            assertThat(tryAnna("corelink wait " + recorded).exitCode()).isEqualTo(3);
+            String holder = occupyAll();
+            String cancelled = anna("corelink run -d -- true");
+            String unrecorded = anna("corelink run -d -- sh -c 'echo alone; exit 9'");
+            host.run("scancel " + cancelled.replace("slurm/", "") + "; systemctl stop corelink; scancel " + holder);
+            await(
+                    Duration.ofMinutes(4),
+                    () -> assertThat(host.run("squeue --noheader --states=all")).isEmpty());
+            host.restartCoreLink();
+
+            assertThat(tryAnna("corelink wait " + recorded).exitCode()).isEqualTo(3);
+            assertThat(tryAnna("corelink wait " + cancelled))
+                    .isEqualTo(new Result(125, cancelled + " ended: result unknown"));
+            assertThat(tryAnna("corelink wait " + unrecorded + " " + recorded).exitCode())
+                    .isEqualTo(9);
+            assertThat(anna("corelink logs " + unrecorded))
+                    .contains("hasn't recorded this job")
+                    .endsWith("alone");
+            assertThat(tryAnna("corelink wait $(corelink rerun " + unrecorded + ")")
+                            .exitCode())
+                    .isEqualTo(9);
+        } finally {
+            slurm.restart(true);
+        }
+    }
+
+    @Test
+    void privateJobsStayPrivate() throws IOException {
+        slurm.restart(true, "PrivateData=jobs");
+        try {
+            occupyAll();
+            String id = anna("corelink run -d --name confidential -- true");
+
+            assertThat(anna("corelink jobs queued")).contains("confidential");
+            assertThat(host.tryAs("ben", "corelink jobs --all; corelink jobs " + id + "; corelink wait " + id)
+                                    .output()
+                            + host.api("jobs"))
+                    .contains("doesn't list job")
+                    .doesNotContain("confidential");
+        } finally {
+            slurm.cancelAll();
+            slurm.restart(true);
+        }
+    }
+
+    @Test
+    void changingTheSettingLosesNoQueuedJob() throws IOException {
+        String holder = occupyAll();
+        String inSlurm = anna("corelink run -d -- sh -c 'echo slurm >>switched'");
+        slurm.setQueue("builtin");
+        String submit = "corelink run -d -- sh -c 'echo %s >>switched' 2>/dev/null";
+        String stays = anna(submit.formatted("builtin"));
+        String moves = anna(submit.formatted("moved"));
+        assertThat(anna("corelink jobs -q mine queued").lines()).containsExactlyInAnyOrder(inSlurm, stays, moves);
+        assertThat(host.tryAs("root", "corelink check").output()).contains("Add 'queue = slurm'");
+
+        slurm.setQueue("slurm");
+        assertThat(tryAnna("SBATCH_PARTITION=none corelink rerun " + moves).exitCode())
+                .isEqualTo(4);
+        assertThat(job(moves).path("state").asText()).isEqualTo("queued");
+        String moved = anna("corelink rerun " + moves + " 2>/dev/null");
+        host.run("scancel " + holder);
+
+        assertThat(moved).startsWith("slurm/");
+        anna("corelink wait " + String.join(" ", inSlurm, stays, moved));
+        assertThat(anna("cat switched").lines()).containsExactlyInAnyOrder("slurm", "builtin", "moved");
+    }
+}

@@ -1,0 +1,90 @@
+package org.corelink.host.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.real.RealHost.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.corelink.host.release.DocumentedCommands;
+
+/** Follows the manual's page "Move to Slurm" as admin, on the hosts ws1, ws2 and ws3. */
+final class SlurmGuide {
+    private static final String PAGE = "slurm.md";
+    private static final String ADMIN = "admin";
+
+    private final List<RealHost> hosts;
+    private final RealHost controller;
+
+    SlurmGuide(List<RealHost> hosts) {
+        this.hosts = hosts;
+        controller = hosts.getFirst();
+    }
+
+    private static List<String> commands(String heading) throws IOException {
+        return DocumentedCommands.under(PAGE, "## " + heading);
+    }
+
+    /** The hosts have no package server, so they get the same packages from the cache. */
+    void install() throws IOException {
+        String cached = RealHost.resource("programs.txt")
+                .lines()
+                .filter(line -> line.startsWith("slurm "))
+                .findFirst()
+                .orElseThrow();
+        for (String command : commands("Install Slurm")) {
+            assertThat(cached.split(" +", -1))
+                    .contains(command.replace("sudo apt install ", "").split(" ", -1));
+        }
+        String names = hosts.stream()
+                .map(host -> host.address() + " " + host.name() + "\n")
+                .collect(Collectors.joining());
+        for (RealHost host : hosts) {
+            host.write("/etc/sudoers.d/test", ADMIN + " ALL=(ALL) NOPASSWD: ALL\n");
+            host.run("echo '" + names + "' >>/etc/hosts");
+            host.install("slurm");
+        }
+    }
+
+    void configure() throws IOException {
+        controller.runAs(ADMIN, "mkdir slurm");
+        // The nodes claim more CPUs than the machine has.
+        write("slurm.conf", "ClusterName=", "SlurmdParameters=config_overrides\n");
+        write("gres.conf", "NodeName=ws[1-3] Name=", "");
+        write("cgroup.conf", "ConstrainCores=", "");
+        // The homes are shared, so nothing is copied.
+        controller.runAs(ADMIN, commands("Share the key").getFirst());
+    }
+
+    private void write(String name, String firstLine, String more) throws IOException {
+        controller.write("/home/admin/slurm/" + name, DocumentedCommands.from(PAGE, firstLine) + "\n" + more);
+    }
+
+    void start() throws IOException {
+        List<String> commands = commands("Start Slurm");
+        for (RealHost host : hosts) {
+            host.runAs(ADMIN, String.join("\n", commands.subList(0, commands.size() - 1)));
+        }
+        controller.runAs(ADMIN, commands.getLast());
+        await(() -> assertThat(controller.run("sinfo --noheader --format='%D %T'"))
+                .as("%s", controller.journal("slurm*"))
+                .isEqualTo("3 idle"));
+    }
+
+    void handOver() throws IOException {
+        for (RealHost host : hosts) {
+            host.runAs(ADMIN, String.join("\n", commands("Hand CoreLink's jobs to Slurm")));
+        }
+        for (RealHost host : hosts) {
+            await(
+                    Duration.ofMinutes(3),
+                    () -> assertThat(host.rows("", "node")).hasSize(hosts.size() * StandInGpus.COUNT));
+        }
+    }
+
+    /** The output of the last section's commands. */
+    String tryIt() throws IOException {
+        return controller.runAs(ADMIN, String.join("\n", commands("Try it")));
+    }
+}

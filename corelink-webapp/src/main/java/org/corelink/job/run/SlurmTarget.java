@@ -1,0 +1,112 @@
+package org.corelink.job.run;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.NodeView;
+import org.corelink.job.queue.GpuSearch;
+import org.corelink.job.reservation.NodeNames;
+import org.corelink.job.slurm.SlurmListing;
+import org.corelink.job.slurm.SlurmNode;
+import org.corelink.shared.Impure;
+import org.corelink.ui.terminal.CommandException;
+
+/**
+ * Turns {@code --node} and {@code --search} into the nodes on which Slurm may run a job. Slurm chooses the GPUs on a node, so a search must
+ * match all of them.
+ */
+@Impure
+record SlurmTarget(ClusterView view, SlurmListing slurm, int count, GpuSearch search, boolean hasSearch) {
+    private static final String NONE = "-";
+
+    /**
+     * The required node and the excluded ones, as {@code sbatch} takes them, with a dash for none.
+     *
+     * @param node as typed; empty for this one, or for any if Slurm doesn't run jobs here
+     */
+    String describe(String node) throws CommandException, InterruptedException {
+        NodeView self = view.self().orElseThrow();
+        if (node.equals(Placement.ANY) || (node.isEmpty() && self.state().gpus().isEmpty())) {
+            return NONE + " " + exclusions();
+        }
+        NodeView named = node.isEmpty() ? self : NodeNames.find(view, node);
+        if (named.maintenance(Instant.now()).isPresent()) {
+            throw new CommandException(
+                    CommandException.NONE_FREE,
+                    named.name() + " is in maintenance, so it takes no new jobs. Use --node any.");
+        }
+        if (hasSearch ? !matchesWhole(named) : !named.state().gpus().isEmpty() && search.possible(named) < count) {
+            throw refusal(List.of(named));
+        }
+        return name(named) + " " + NONE;
+    }
+
+    /** Nodes that Slurm has, but that CoreLink doesn't see, can't be known to match. */
+    private String exclusions() throws CommandException, InterruptedException {
+        Instant now = Instant.now();
+        Set<String> drained =
+                names(view.nodes().stream().filter(node -> node.maintenance(now).isPresent()));
+        boolean isEnough = view.nodes().stream().anyMatch(node -> search.possible(node) >= count);
+        if (!hasSearch && drained.isEmpty() && isEnough) {
+            return NONE;
+        }
+        Set<String> matching = names(view.nodes().stream().filter(this::matchesWhole));
+        List<String> all = allNodes();
+        if (hasSearch
+                ? all.stream().noneMatch(matching::contains)
+                : !isEnough
+                        && names(view.nodes().stream().filter(NodeView::isAlive))
+                                .containsAll(all)) {
+            throw refusal(view.nodes().stream()
+                    .filter(node -> all.contains(name(node)))
+                    .toList());
+        }
+        List<String> excluded = all.stream()
+                .filter(node -> drained.contains(node) || (hasSearch && !matching.contains(node)))
+                .toList();
+        if (!all.isEmpty() && excluded.size() == all.size()) {
+            throw new CommandException(CommandException.NONE_FREE, "All suitable nodes are in maintenance.");
+        }
+        return excluded.isEmpty() ? NONE : String.join(",", excluded);
+    }
+
+    private List<String> allNodes() throws CommandException, InterruptedException {
+        try {
+            return slurm.cluster().nodeNames();
+        } catch (IOException e) {
+            throw new CommandException(CommandException.UNAVAILABLE, "Nothing was started. " + SlurmListing.explain(e));
+        }
+    }
+
+    private static Set<String> names(Stream<NodeView> nodes) {
+        return nodes.map(SlurmTarget::name).collect(Collectors.toSet());
+    }
+
+    private static String name(NodeView node) {
+        return SlurmNode.of(node).map(SlurmNode::name).orElse(node.name());
+    }
+
+    private boolean matchesWhole(NodeView node) {
+        return search.possible(node) >= count
+                && node.state().gpus().stream().allMatch(gpu -> search.couldMatch(node, gpu));
+    }
+
+    private CommandException refusal(List<NodeView> nodes) {
+        return nodes.stream()
+                .filter(node -> search.possible(node) >= count)
+                .findFirst()
+                .map(node -> CommandException.usage(
+                        "Slurm chooses the GPUs on a node, and the search only matches some of those on " + node.name()
+                                + ". Use a search that matches whole nodes, or sbatch --gres=gpu:TYPE:" + count + "."))
+                .orElseGet(() -> new CommandException(
+                        CommandException.TOO_MANY,
+                        (nodes.size() == 1 ? nodes.getFirst().name() + " doesn't have " : "No node in Slurm has ")
+                                + count
+                                + (count == 1 ? " GPU" : " GPUs")
+                                + (hasSearch ? " that can match the search." : ".")));
+    }
+}
