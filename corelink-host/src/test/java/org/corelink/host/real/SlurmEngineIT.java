@@ -120,6 +120,9 @@ class SlurmEngineIT {
         assertThat(anna("corelink kill --yes mine queued").lines())
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("Cancelled slurm/"));
+        String array = "slurm/" + anna("sbatch --parsable --gres=gpu:1 --array=1-3 --wrap true");
+        assertThat(anna("corelink kill " + array + "_2")).startsWith("Cancelled " + array + "_2");
+        assertThat(anna("corelink kill " + array)).contains("Cancelled " + array + "_1", "Cancelled " + array + "_3");
         assertThat(host.run("squeue --noheader --format=%i")).isEqualTo(holder);
     }
 

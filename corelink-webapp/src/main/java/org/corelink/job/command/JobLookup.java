@@ -96,7 +96,12 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
             if (meanings.size() > 1 && !meanings.getFirst().isInSlurm()) {
                 throw CommandException.usage(word + " is both job " + name(meanings.getFirst()) + " and Slurm's job "
                         + (word.contains("/") ? JobPart.SLURM.value() + "/" : "slurm/")
-                        + meanings.get(1).number() + ". Use one of these IDs.");
+                        + meanings.get(1).number()
+                        + locate(meanings.subList(1, 2)).stream()
+                                .filter(id -> !id.isInSlurm())
+                                .map(id -> ", which is " + name(id))
+                                .collect(Collectors.joining())
+                        + ". Use one of these IDs.");
             }
             if (meanings.isEmpty()) {
                 int slash = word.indexOf('/');

@@ -19,6 +19,7 @@ import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.shared.Impure;
+import org.corelink.shared.JsonFields;
 import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.table.StyledLine;
 import org.corelink.ui.terminal.ClientSteps;
@@ -117,7 +118,13 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
     /** Waits for the jobs of this node to end, and says what became of them. */
     private LocalReply report(List<JobId> named, Instant since) throws CommandException {
         jobs.requireOwnNode(named);
-        List<JobId> ids = jobs.locate(named);
+        Map<JobId, JobRecord> known = jobs.records(jobs.locate(named));
+        // Slurm immediately forgets an array task that hasn't started.
+        Map<Boolean, List<JobId>> isForgotten = jobs.locate(named).stream()
+                .collect(Collectors.partitioningBy(id -> id.isInSlurm()
+                        && !known.containsKey(id)
+                        && jobs.slurm().failure().isEmpty()));
+        List<JobId> ids = Objects.requireNonNull(isForgotten.get(false));
         List<JobRecord> records = jobs.require(ids);
         if (!jobs.caller().mayView() && !records.stream().allMatch(jobs::isCallers)) {
             throw new CommandException(CommandException.FAILED, "You need a CoreLink role to see other users' jobs.");
@@ -125,6 +132,14 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         ClientSteps steps = new ClientSteps();
         if (!records.stream().allMatch(JobRecord::isOver) && jobs.now().isBefore(since.plus(EXIT_TIMEOUT))) {
             return steps.again(since, jobs.now(), passOn(named)).reply();
+        }
+        for (JobId id : Objects.requireNonNull(isForgotten.get(true))) {
+            steps.print(List.of(
+                    arguments.has(CommandSyntax.JSON)
+                            ? JsonFields.toText(json ->
+                                            json.text("shortId", jobs.name(id)).text("state", JobState.STOPPED.key()))
+                                    .strip()
+                            : "Cancelled " + jobs.name(id) + "."));
         }
         Map<JobId, JobEntry> entries = JobLookup.byId(jobs.listWith(ids));
         for (int i = 0; i < ids.size(); i++) {

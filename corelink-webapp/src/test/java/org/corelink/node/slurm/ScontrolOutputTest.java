@@ -98,4 +98,26 @@ class ScontrolOutputTest {
         assertThatIOException().isThrownBy(() -> parse(output));
         assertThatIOException().isThrownBy(() -> ScontrolOutput.node(output));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "idle,''",
+        "mixed-,''",
+        "idle~,''",
+        "drained,drained",
+        "draining*,drained",
+        "down*,down",
+        "inval,drained",
+        "maint,in maintenance",
+        "IDLE+DRAIN,drained",
+        "IDLE+CLOUD+POWERED_DOWN,''",
+        "DOWN+NOT_RESPONDING,down"
+    })
+    void tellsWhyANodeTakesNoJobs(String state, String closure) throws IOException {
+        assertThat(ScontrolOutput.nodeLine("gpu:1(IDX:0)    " + state))
+                .isEqualTo(new ScontrolOutput.NodeUsage("gpu:1(IDX:0)", 1, closure));
+        assertThat(ScontrolOutput.node("NodeName=vm\n   State=" + state + " ThreadsPerCore=1\n")
+                        .closure())
+                .isEqualTo(closure);
+    }
 }

@@ -1,0 +1,219 @@
+package org.corelink.job.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import org.corelink.auth.access.Role;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.cluster.NodeView;
+import org.corelink.cluster.Views;
+import org.corelink.job.Exit;
+import org.corelink.job.JobFindings;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobSummary;
+import org.corelink.job.NodeJobs;
+import org.corelink.job.QueueEngine;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.list.JobPeriod;
+import org.corelink.job.slurm.SlurmListing;
+import org.corelink.job.slurm.SlurmNode;
+import org.corelink.node.slurm.SlurmCluster;
+import org.corelink.node.slurm.SlurmRow;
+import org.corelink.node.slurm.SlurmStatus;
+import org.corelink.node.usage.ExitReason;
+import org.corelink.ui.terminal.Caller;
+import org.corelink.ui.terminal.CommandArguments;
+import org.junit.jupiter.api.Test;
+
+/** What the commands make of Slurm's list beside the records. {@code SlurmEngineIT} has the real Slurm. */
+class SlurmIdsTest implements SlurmCluster {
+    private final Instant now = Instant.now();
+    private final NodeJobs records = new NodeJobs();
+    private final List<SlurmRow> rows = new ArrayList<>();
+    private NodeView self = node("ws1");
+    private QueueEngine engine = QueueEngine.SLURM;
+    private boolean isPrivate;
+    private boolean isDown;
+    private int requests;
+
+    private static NodeView node(String name) {
+        NodeView node = Views.self(Views.node(name, 0));
+        return Views.telling(
+                node, node.state().host().with(SlurmNode.SECTION, new SlurmNode(name, QueueEngine.BUILTIN)));
+    }
+
+    @Override
+    public List<SlurmRow> jobs() throws IOException {
+        requests++;
+        if (isDown) {
+            throw new IOException("squeue timed out");
+        }
+        return rows;
+    }
+
+    @Override
+    public boolean hidesJobs() {
+        return isPrivate;
+    }
+
+    @Override
+    public Optional<SlurmRow> accounted(String id) {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<String> nodeNames() {
+        return List.of(self.name());
+    }
+
+    private void list(String id, String user, String state, String comment) {
+        boolean isPending = state.equals("PENDING");
+        Instant time = now.minusSeconds(60);
+        rows.add(new SlurmRow(
+                id,
+                user,
+                1,
+                isPending ? "" : "ws1",
+                "Priority",
+                comment,
+                new SlurmStatus(
+                        state,
+                        "job" + id,
+                        time,
+                        isPending ? null : time,
+                        isPending ? null : time,
+                        new ExitReason.Code(3))));
+    }
+
+    private void record(long number, String slurmJob, Duration age) {
+        Instant end = now.minus(age);
+        records.put(new JobRecord(
+                number,
+                JobLabels.of(JobLabels.Starter.DETACHED, "anna", "old", slurmJob, 1),
+                end,
+                end,
+                List.of(JobRecord.GpuUse.unused(0)),
+                JobRecord.Processes.NONE,
+                JobResult.of(Exit.of(OptionalInt.of(0), "", false, 0), end, end),
+                JobSummary.UNKNOWN,
+                null,
+                JobFindings.NONE));
+    }
+
+    private JobLookup lookup(String user, Role... roles) {
+        ClusterView view = Views.view(1, self);
+        JobTracker tracker = new JobTracker();
+        tracker.replicas().useOwn(self.id(), self.name(), records);
+        var _ = tracker.look(view, new Moment(now, 0));
+        return JobLookup.of(
+                tracker,
+                view,
+                new Caller(1_000, user, Set.of(roles), false, Optional.empty()),
+                new SlurmListing(engine, () -> this),
+                now);
+    }
+
+    private List<String> listed(String user, Role... roles) {
+        return lookup(user, roles).list(JobPeriod.HOUR).entries().stream()
+                .map(entry -> entry.facts().shortId())
+                .toList();
+    }
+
+    private String waitFor(String... words) throws Exception {
+        return new WaitAction(
+                        lookup("anna", Role.VIEWER),
+                        CommandArguments.parse(JobSyntax.WAIT, List.of(words)),
+                        new SweepResults())
+                .run()
+                .output();
+    }
+
+    @Test
+    void withoutTheSettingOnlyOurOwnWaitingJobsAreListed() {
+        list("1", "anna", "PENDING", "corelink-job:");
+        list("2", "ben", "PENDING", "");
+        assertThat(listed("anna", Role.VIEWER)).containsExactly("slurm/1", "slurm/2");
+
+        engine = QueueEngine.BUILTIN;
+        assertThat(listed("anna", Role.VIEWER)).containsExactly("slurm/1");
+    }
+
+    @Test
+    void othersJobsNeedARoleAndSlurmsPermission() {
+        list("1", "anna", "PENDING", "");
+        list("2", "ben", "PENDING", "");
+        assertThat(listed("ben")).containsExactly("slurm/2");
+
+        isPrivate = true;
+        assertThat(listed("ben", Role.VIEWER, Role.ADMIN)).containsExactly("slurm/2");
+    }
+
+    @Test
+    void aJobIsListedOnceAndAnOldRecordDoesNotStandForANewJob() throws Exception {
+        list("1", "anna", "COMPLETED", "corelink-job:");
+        record(5, "1", Duration.ofSeconds(60));
+        list("2", "anna", "FAILED", "corelink-job:");
+        record(6, "2", Duration.ofDays(3));
+
+        assertThat(listed("anna", Role.VIEWER)).containsExactlyInAnyOrder("slurm/1", "slurm/2");
+        assertThat(waitFor("slurm/1")).contains("slurm/1 (old) finished");
+        assertThat(waitFor("slurm/2")).contains("slurm/2 (job2) failed: exit code 3");
+    }
+
+    @Test
+    void aNumberThatCouldMeanTwoJobsIsRefused() throws Exception {
+        engine = QueueEngine.BUILTIN;
+        record(30, "", Duration.ofMinutes(1));
+        record(31, "", Duration.ofMinutes(1));
+        list("30", "ben", "PENDING", "");
+        JobLookup jobs = lookup("anna", Role.VIEWER);
+
+        assertThatThrownBy(() -> jobs.resolveExactly(List.of("30"))).hasMessageContainingAll("ws1/30", "slurm/30");
+        assertThat(jobs.resolveExactly(List.of("ws1/30", "SLURM/30", "31")).stream()
+                        .map(jobs::name))
+                .containsExactly("ws1/30", "slurm/30", "ws1/31");
+
+        isDown = true;
+        assertThatThrownBy(() -> lookup("anna", Role.VIEWER).resolveExactly(List.of("31")))
+                .hasMessageContainingAll("ws1/31", "squeue timed out");
+        assertThat(waitFor("31")).contains("finished");
+    }
+
+    @Test
+    void aNodeCanBeNamedSlurm() throws Exception {
+        self = node("slurm");
+        record(1, "", Duration.ofMinutes(1));
+        record(2, "", Duration.ofMinutes(1));
+        list("2", "anna", "PENDING", "");
+        list("3", "anna", "PENDING", "");
+        JobLookup jobs = lookup("anna", Role.VIEWER);
+
+        assertThat(jobs.resolve(List.of("slurm/1", "slurm/3", "slurm-job/2")).stream()
+                        .map(JobId::isInSlurm))
+                .containsExactly(false, true, true);
+        assertThatThrownBy(() -> jobs.resolve(List.of("slurm/2"))).hasMessageContaining("slurm-job/2");
+    }
+
+    @Test
+    void slurmIsOnlyAskedWhenItCanMatter() throws Exception {
+        record(1, "", Duration.ofMinutes(1));
+        lookup("anna", Role.VIEWER).resolveExactly(List.of("ws1/1"));
+        engine = QueueEngine.BUILTIN;
+        self = Views.self(Views.node("ws1", 0));
+        assertThat(listed("anna", Role.VIEWER)).containsExactly("ws1/1");
+        assertThat(waitFor("1")).contains("finished");
+
+        assertThat(requests).isZero();
+    }
+}
