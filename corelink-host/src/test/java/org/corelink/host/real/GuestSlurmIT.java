@@ -71,7 +71,7 @@ class GuestSlurmIT {
             assertThat(host.runAs("anna", "corelink logs " + queued)).endsWith("visible 0 devices 0");
             await(
                     TIMEOUT,
-                    () -> assertThat(host.runAs("anna", "corelink jobs -q mine lost"))
+                    () -> assertThat(host.runAs("anna", "corelink jobs -q mine lost 2>/dev/null"))
                             .isEqualTo(running));
             assertThat(host.runAs("anna", "corelink logs " + running).lines()).hasSize(1);
         }

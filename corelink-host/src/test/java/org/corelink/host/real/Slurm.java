@@ -71,7 +71,8 @@ final class Slurm {
 
     /** Sets CoreLink's {@code queue}, and restarts it. */
     void setQueue(String engine) throws IOException {
-        host.run("sed -i '/^queue =/d' /etc/corelink.conf; echo 'queue = " + engine + "' >>/etc/corelink.conf");
+        host.run("touch /etc/corelink.conf; sed -i '/^queue =/d' /etc/corelink.conf; echo 'queue = " + engine
+                + "' >>/etc/corelink.conf");
         host.restartCoreLink();
     }
 

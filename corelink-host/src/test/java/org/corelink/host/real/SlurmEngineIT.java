@@ -117,7 +117,7 @@ class SlurmEngineIT {
         assertThat(host.tryAs("ben", "corelink kill " + id).exitCode()).isOne();
         assertThat(anna("corelink rerun " + id + " --node any")).startsWith("corelink: Cancelled " + id);
         assertThat(tryAnna("corelink wait " + id)).isEqualTo(new Result(125, id + " (later) stopped: cancelled"));
-        assertThat(anna("corelink kill --yes mine queued").lines())
+        assertThat(anna("corelink kill --yes mine queued 2>/dev/null").lines())
                 .hasSize(2)
                 .allMatch(line -> line.startsWith("Cancelled slurm/"));
         String array = "slurm/" + anna("sbatch --parsable --gres=gpu:1 --array=1-3 --wrap true");
@@ -264,7 +264,8 @@ class SlurmEngineIT {
         String submit = "corelink run -d -- sh -c 'echo %s >>switched' 2>/dev/null";
         String stays = anna(submit.formatted("builtin"));
         String moves = anna(submit.formatted("moved"));
-        assertThat(anna("corelink jobs -q mine queued").lines()).containsExactlyInAnyOrder(inSlurm, stays, moves);
+        assertThat(anna("corelink jobs -q mine queued 2>/dev/null").lines())
+                .containsExactlyInAnyOrder(inSlurm, stays, moves);
         assertThat(host.tryAs("root", "corelink check").output()).contains("Add 'queue = slurm'");
 
         slurm.setQueue("slurm");

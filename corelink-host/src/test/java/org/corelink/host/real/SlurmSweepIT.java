@@ -162,11 +162,13 @@ class SlurmSweepIT {
                 .lines()
                 .toList();
         ws1.runAs("ben", cd + "for i in $(seq 10); do sbatch --gres=gpu:1 --wrap \"python train.py ben$i\"; done");
-        await(() -> assertThat(
-                        ws1.runAs("anna", "corelink jobs -q mine running").lines())
+        await(() -> assertThat(ws1.runAs("anna", "corelink jobs -q mine running 2>/dev/null")
+                        .lines())
                 .hasSize(2 * StandInGpus.COUNT));
         await(() -> assertThat(starts(cd)).hasSize(2 * StandInGpus.COUNT));
-        assertThat(hosts.get(1).runAs("anna", "corelink jobs -q mine queued").lines())
+        assertThat(hosts.get(1)
+                        .runAs("anna", "corelink jobs -q mine queued 2>/dev/null")
+                        .lines())
                 .hasSize(JOBS - 2 * StandInGpus.COUNT);
         // The colleague's jobs now take turns with the sweep.
         ws1.run("for id in $(squeue -h -u ben -t PD -o %i | head -5); do scontrol update JobId=$id"
@@ -183,7 +185,7 @@ class SlurmSweepIT {
         await(TIMEOUT, () -> assertThat(starts(cd)).hasSize(JOBS + 10));
         assertThat(starts(cd).stream().map(line -> line.split(" ", 2)[0])).doesNotHaveDuplicates();
         assertThat(starts(cd)).noneMatch(line -> line.contains("shared") || line.contains("ws2"));
-        assertThat(ws1.runAs("anna", "corelink wait $(corelink rerun --yes lost)")
+        assertThat(ws1.runAs("anna", "corelink wait $(corelink rerun --yes lost 2>/dev/null)")
                         .lines())
                 .hasSize(StandInGpus.COUNT);
     }
