@@ -164,6 +164,11 @@ class SlurmIT {
     void runKnowsWhetherItIsInAnAllocation() throws IOException {
         String step = "corelink run -- sh -c 'echo step=$SLURM_STEP_ID' 2>&1";
         assertThat(host.runAs("anna", "salloc --quiet --gres=gpu:1 " + step)).isEqualTo("step=0");
+        String meet =
+                "corelink run -- sh -c 'touch met$CUDA_VISIBLE_DEVICES$SLURM_STEP_ID; until [ $(ls met* | wc -l) = 2"
+                        + " ]; do sleep 0.2; done'";
+        host.write("/home/anna/pair", meet + " & " + meet + "; wait $!");
+        host.runAs("anna", "timeout 60 salloc --quiet --gres=gpu:2 --cpus-per-task=4 bash pair");
         assertThat(host.runAs("anna", "SLURM_JOB_ID=99999 " + step))
                 .contains("Slurm manages the GPUs on gpu1")
                 .endsWith("step=");

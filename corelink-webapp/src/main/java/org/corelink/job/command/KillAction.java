@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.kill.JobKiller;
 import org.corelink.job.list.JobEntry;
@@ -145,7 +146,9 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         for (int i = 0; i < ids.size(); i++) {
             JobRecord record = records.get(i);
             JobEntry entry = entries.get(ids.get(i));
-            String id = jobs.name(ids.get(i), record);
+            String id = record.labels().isSlurmJob()
+                    ? JobPart.slurmId(record.labels().slurmJob())
+                    : jobs.name(ids.get(i));
             String job = id + " (" + record.labels().name() + ")";
             if (arguments.has(CommandSyntax.JSON) && entry != null) {
                 steps.print(List.of(JobListJson.line(entry, jobs.view())));

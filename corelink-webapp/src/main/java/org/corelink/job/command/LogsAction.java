@@ -122,8 +122,8 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
                     && !record.isOver()) {
                 throw noLog(id, record);
             }
-            if (record.isQueued() && since.isEmpty() && !arguments.has(CommandSyntax.JSON)) {
-                steps.warn(jobs.name(id) + " is still queued.");
+            if (record.start() == null && (since.isEmpty() || record.isOver()) && !arguments.has(CommandSyntax.JSON)) {
+                steps.warn(jobs.name(id) + (record.isOver() ? " never started." : " is still queued."));
             }
             if (record.isQueued()
                     ? follows
