@@ -200,6 +200,10 @@
                 <resource>
                   <directory>src/main/image</directory>
                 </resource>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}/src/demo</directory>
+                  <targetPath>lib</targetPath>
+                </resource>
               </resources>
             </configuration>
           </execution>

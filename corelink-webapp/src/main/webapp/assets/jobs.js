@@ -4,9 +4,10 @@
 import { leave } from './badge.js';
 import { write } from './cell.js';
 import { change, isOutdated } from './change.js';
+import { keepTabStop } from './job-keys.js';
 import { follow } from './live.js';
 import { steadily } from './steady.js';
-import { ask, enter, released } from './touch.js';
+import { ask, enter, focus, released } from './touch.js';
 
 const TYPING_MS = 250;
 const RESORT_MS = 10_000;
@@ -49,6 +50,7 @@ async function load(isByUser) {
     markSorted(page);
     for (const id of ['tabs', 'periods', 'fault', 'part']) change(document.getElementById(id), page.getElementById(id), question);
     showCells();
+    keepTabStop();
     loadedAt = performance.now();
   } catch {
     delete part.dataset.layout; // the next update tries again
@@ -56,6 +58,30 @@ async function load(isByUser) {
   } finally {
     loading -= 1;
   }
+}
+
+/** Cancels without leaving the page. Any other answer, such as a password prompt, is the job's page. */
+async function cancel(form) {
+  if (form.dataset.question && !confirm(form.dataset.question)) return;
+  const links = () => [...part.querySelectorAll('.job-link')];
+  const index = links().indexOf(form.closest('tr')?.querySelector('.job-link'));
+  let text = section.dataset.notCancelled;
+  try {
+    const body = new URLSearchParams(new FormData(form));
+    const response = await fetch(form.action, { method: 'POST', body, headers: { 'X-CoreLink-Person': 'true' } });
+    const result = new DOMParser().parseFromString(await response.text(), 'text/html').getElementById('cancel-result');
+    if (response.ok && !result) {
+      location.assign(response.url);
+      return;
+    }
+    text = result?.textContent ?? text;
+  } catch (error) {
+    console.info("Couldn't cancel", error);
+  }
+  steadily(() => { document.getElementById('cancel-result').textContent = text; });
+  await load(true);
+  const next = links()[Math.min(Math.max(index, 0), links().length - 1)];
+  if (!part.contains(document.activeElement)) focus(next ?? box);
 }
 
 function withSearch(href) {
@@ -91,6 +117,11 @@ box.form.addEventListener('submit', (event) => {
   event.preventDefault();
   search();
 });
+part.addEventListener('submit', (event) => {
+  if (!event.target.querySelector('.cancel-job')) return;
+  event.preventDefault();
+  cancel(event.target);
+});
 // A link that is clicked before the search results arrive keeps what was typed.
 section.addEventListener('click', ({ target }) => {
   const link = target.closest('#tabs a, #periods a, .sort, .pager a');
@@ -102,4 +133,5 @@ document.addEventListener('keydown', (event) => {
   enter(box);
 });
 markSorted(document);
+keepTabStop();
 follow(onUpdate, 0);

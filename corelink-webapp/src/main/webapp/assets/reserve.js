@@ -72,6 +72,8 @@ function showConfirmation(text, commands) {
   confirmation.hidden = false;
   confirmation.querySelector('[role="status"]').textContent = text;
   confirmation.querySelector('pre').textContent = commands;
+  // A simulated node has no command.
+  for (const part of confirmation.querySelectorAll('pre, [data-copy-text]')) part.hidden = !commands;
 }
 
 async function send() {

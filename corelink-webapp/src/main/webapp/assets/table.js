@@ -10,6 +10,7 @@
 import { leave } from './badge.js';
 import { ring } from './bell.js';
 import { change } from './change.js';
+import { stepOf } from './keys.js';
 import { steadily } from './steady.js';
 import { ask, correct, enter, fieldsIn, fill, focus, isPressed, isUsual, released } from './touch.js';
 
@@ -297,25 +298,15 @@ function showFilters(on) {
   store(FILTERS_KEY, on ? 'on' : 'off');
 }
 
-const STEPS = {
-  ArrowDown: (index) => index + 1,
-  ArrowUp: (index) => index - 1,
-  PageDown: (index) => index + 10,
-  PageUp: (index) => index - 10,
-  Home: () => 0,
-  End: (_, last) => last,
-};
-
 function onRowKey(event, row) {
   const all = rows().filter(linkOf);
-  const step = STEPS[event.key];
+  const next = stepOf(event.key, all.indexOf(row), all.length);
   if (event.key === ' ') {
     const toggle = row.querySelector('.toggle');
     if (toggle) toggle.click();
     else toggleMark(row);
-  } else if (step) {
-    const last = all.length - 1;
-    const target = all[Math.min(last, Math.max(0, step(all.indexOf(row), last)))];
+  } else if (next !== null) {
+    const target = all[next];
     for (const link of row.querySelectorAll('a')) link.tabIndex = -1;
     for (const link of target.querySelectorAll('a')) link.tabIndex = 0;
     focus(linkOf(target));

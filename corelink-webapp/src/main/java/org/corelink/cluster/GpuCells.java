@@ -124,14 +124,16 @@ final class GpuCells {
                         .collect(Collectors.joining(", ")));
     }
 
-    /** The names of the programs on the GPU; the hint also has their users. */
+    /** The names and IDs of the jobs on the GPU; the hint has their users and programs. */
     static Cell programs(Row row) {
-        return Cell.of(row.programs().stream().map(WireText::program).collect(Collectors.joining(", ")))
-                .withHint(String.join(", ", row.runs()));
+        return Cell.of(String.join(", ", row.jobTitles())).withHint(String.join(", ", row.runs()));
     }
 
     /** Who uses the GPU: {@code "anna, ben"}, {@code "free"}, or why it is not. A flag names who else has reserved it. */
     static Cell users(Row row) {
+        if (row.isStarting()) {
+            return Cell.of(String.join(", ", row.holders())).withHint("starting");
+        }
         Cell users = processUsers(row);
         List<String> names = row.users();
         List<Reservation> known = row.reservations().stream()

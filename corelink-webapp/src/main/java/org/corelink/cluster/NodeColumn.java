@@ -179,7 +179,8 @@ public record NodeColumn(String key, Function<NodeView, Cell> cell, Function<Nod
         if (availability.isFree()) {
             return "free";
         }
-        if (row.isKept() || availability.reason().filter(KEPT::contains).isPresent()) {
+        if (!row.isStarting()
+                && (row.isKept() || availability.reason().filter(KEPT::contains).isPresent())) {
             return RESERVED;
         }
         if (availability.reason().filter(Reason.MAINTENANCE::equals).isPresent()) {

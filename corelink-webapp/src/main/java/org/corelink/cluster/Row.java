@@ -4,9 +4,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.health.Problem;
 import org.corelink.gossip.MemberState;
+import org.corelink.node.JobTitle;
+import org.corelink.node.NodeState;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.FreeGpu;
 import org.corelink.node.gpu.Gpu;
@@ -66,7 +70,7 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
                                 .host()
                                 .sections()
                                 .equals(before.node.state().host().sections())
-                        || programs().equals(before.programs()))
+                        || jobTitles().equals(before.jobTitles()))
                 && Objects.equals(minutes(runningSeconds()), minutes(before.runningSeconds()));
     }
 
@@ -172,15 +176,43 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
         return users().stream().map(Pods::account).distinct().toList();
     }
 
-    /** The names of the programs that compute on the GPU. */
-    List<String> programs() {
-        return reading()
-                .jobs()
-                .map(node.state()::title)
-                .filter(Objects::nonNull)
-                .distinct()
-                .sorted()
-                .toList();
+    /** Whether only {@code corelink run} holds the GPU, for a job that has no process on it yet. */
+    public boolean isStarting() {
+        return isKept() && reservations().stream().allMatch(each -> each.scheduler() == Reservation.Scheduler.CORELINK);
+    }
+
+    /** The programs that compute on the GPU, as scripts get them. */
+    public String programText() {
+        return names(node.state()::title).map(WireText::program).collect(Collectors.joining(", "));
+    }
+
+    /** The names of the jobs on the GPU, or of their programs. */
+    public List<String> jobNames() {
+        return isStarting()
+                ? titles().map(JobTitle::name).toList()
+                : names(node.state()::jobName).map(WireText::program).toList();
+    }
+
+    /** The same with their IDs. */
+    public List<String> jobTitles() {
+        NodeState state = node.state();
+        return isStarting()
+                ? titles().map(JobTitle::text).toList()
+                : names(process -> Optional.ofNullable(state.jobName(process))
+                                .map(WireText::program)
+                                .map(name -> JobTitle.of(state, process.pid())
+                                        .map(title -> title.withId(name))
+                                        .orElse(name))
+                                .orElse(null))
+                        .toList();
+    }
+
+    private Stream<JobTitle> titles() {
+        return gpu == null ? Stream.empty() : JobTitle.on(node.state(), gpu.index());
+    }
+
+    private Stream<String> names(Function<GpuProcess, @Nullable String> name) {
+        return reading().jobs().map(name).filter(Objects::nonNull).distinct().sorted();
     }
 
     /** {@code "anna train.py"}: the user and the program of each process that computes on the GPU, each once. */

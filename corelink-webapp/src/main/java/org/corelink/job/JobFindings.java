@@ -1,8 +1,13 @@
 package org.corelink.job;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +82,17 @@ public record JobFindings(
     public static String afterResult(Optional<FailureCause> failure, Optional<Crash> crash) {
         return failure.map(cause -> " (" + cause.describe() + ")").orElse("")
                 + crash.map(each -> ", but " + each.describe()).orElse("");
+    }
+
+    /** {@code "7 out of GPU memory, 2 missing module"}: the most frequent first. */
+    public static String countCauses(Stream<String> causes) {
+        return causes
+                .collect(Collectors.groupingBy(cause -> cause, TreeMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
+                .map(cause -> cause.getValue() + " " + cause.getKey())
+                .collect(Collectors.joining(", "));
     }
 
     public JobFindings with(@Nullable FailureCause other) {

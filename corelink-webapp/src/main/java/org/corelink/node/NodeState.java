@@ -190,6 +190,21 @@ public record NodeState(
         return ServedModel.title(this, process.pid()).orElse(process.owner().program());
     }
 
+    /** The same, but with the name of its job in the place of the program. Scripts get {@link #title}. */
+    public @Nullable String jobName(GpuProcess process) {
+        return ServedModel.title(this, process.pid())
+                .or(() -> JobTitle.of(this, process.pid()).map(JobTitle::name))
+                .orElse(process.owner().program());
+    }
+
+    /** A sentence on why it has no GPU, and one on what to try instead. */
+    public String explainMissingGpus() {
+        String reason = gpuProblem == null || gpuProblem.equals(GpuSample.NO_DEVICE)
+                ? "no NVIDIA or AMD GPU on the PCI bus"
+                : gpuProblem;
+        return "Reason: " + reason.replaceFirst("[.]$", "") + ". To try CoreLink with pretend GPUs, run: corelink demo";
+    }
+
     /** For how long a process of this node has been running; null if that is unknown. */
     public @Nullable Long runningSeconds(GpuProcess process) {
         Long start = process.owner().startMinutes();

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.corelink.auth.Permission;
 import org.corelink.auth.StepUp;
@@ -29,11 +30,15 @@ import org.corelink.feature.usage.hours.PublishedHours;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.GossipListener;
 import org.corelink.gossip.GossipNode;
+import org.corelink.gossip.Member;
 import org.corelink.gossip.MembershipEvent;
 import org.corelink.gossip.MembershipView;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
 import org.corelink.gossip.Publication;
+import org.corelink.job.cluster.JobCounts;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.node.JobTitle;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeState;
 import org.corelink.node.RecentViewers;
@@ -112,7 +117,7 @@ final class ConsoleParts {
                         facts.node(),
                         facts.mode(),
                         Clock.systemUTC(),
-                        states::decode,
+                        this::decode,
                         this::onChange));
         events = console.add(
                 EventRecorder.class,
@@ -124,7 +129,12 @@ final class ConsoleParts {
         diagnosis.restore(events.log());
         streams = new EventStreams(view -> ApiWiring.snapshotOf(console, view));
         push = new LivePush(
-                facts.boot(), new LivePush.Sources(watch::view, this::activeAlerts), channel, streams, gossip::read);
+                facts.boot(),
+                new LivePush.Sources(
+                        watch::view, this::activeAlerts, () -> jobCounts().figures()),
+                channel,
+                streams,
+                gossip::read);
         watch.restore(HistoryStore.nodesIn(config.data()), events.openProblems());
         node = new OwnNode(
                 config, console, watch, gossip, states, identity.identity().id());
@@ -208,10 +218,22 @@ final class ConsoleParts {
         }
     }
 
+    private Optional<NodeState> decode(Member member) {
+        return states.decode(member)
+                .map(state -> console.find(JobTracker.class)
+                        .map(jobs -> jobs.withTitles(member.id(), state))
+                        .orElse(state));
+    }
+
+    private JobCounts jobCounts() {
+        return console.get(JobTracker.class).counts(watch.view());
+    }
+
     private void suspend(GossipNode running) {
         NodeState state = watch.view().self().map(NodeView::state).orElse(NodeState.starting(Version.CURRENT));
-        running.suspend(states.encode(
-                state.withHost(state.host().with(state.host().gossip().beforeSuspend()))));
+        running.suspend(states.encode(state.withHost(state.host()
+                .with(JobTitle.SECTION, List.of())
+                .with(state.host().gossip().beforeSuspend()))));
     }
 
     private void resume(GossipNode suspended) throws IOException {

@@ -159,6 +159,9 @@ public final class EmbeddedTomcat implements AutoCloseable {
         context.getServletContext().setAttribute(ServerContext.ATTRIBUTE, handover);
         certificates.start(handover.connector());
         EmbeddedTomcat server = new EmbeddedTomcat(tomcat, login, certificates);
+        if (config.simulation().isDemo()) {
+            limitToThisHost(tomcat);
+        }
         try {
             change.accept(tomcat);
             tomcat.start();

@@ -15,6 +15,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.history.EventRecorder;
 import org.corelink.cluster.history.ReadingRecorder;
 import org.corelink.cluster.history.metric.ReadingStore;
+import org.corelink.cluster.simulation.PretendGpus;
 import org.corelink.feature.admin.nodes.NodesFeature;
 import org.corelink.feature.admin.users.People;
 import org.corelink.feature.alert.AlertService;
@@ -74,6 +75,9 @@ record Features(List<Feature> all) {
         Optional<JobRecorder> recorder = config.settings().people()
                 ? Optional.of(console.run(new JobRecorder(config.data(), console.find(KernelLog.class))))
                 : Optional.empty();
+        if (config.simulation().isDemo()) {
+            console.add(PretendGpus.class, new PretendGpus(recorder.orElseThrow()::commandsByGpu));
+        }
         Reserving reserving = new Reserving(
                 console,
                 config.data(),

@@ -34,7 +34,10 @@ final class LocalWiring {
                 pathOnHost(handover.config().data()),
                 launch(handover.config()) == Launch.CONTAINER,
                 handover.login()::decide);
-        console.run(LocalServer.start(settings, console.get(Features.class).localCommands()));
+        console.run(LocalServer.start(
+                settings,
+                console.get(Features.class).localCommands(),
+                handover.config().simulation().demo()));
     }
 
     /** The commands that show the cluster. The API and the alerts start later, so they are looked up for each command. */
@@ -45,13 +48,15 @@ final class LocalWiring {
                 config.name(),
                 console.get(Encryption.class)::status,
                 access.path().text(),
-                port -> OwnCertificate.read(
-                                config.certificate(),
-                                access.certificate(),
-                                config.name(),
-                                access.address(config.name(), port),
-                                Instant.now())
-                        .address(),
+                port -> config.simulation().isDemo()
+                        ? access.address("localhost", port)
+                        : OwnCertificate.read(
+                                        config.certificate(),
+                                        access.certificate(),
+                                        config.name(),
+                                        access.address(config.name(), port),
+                                        Instant.now())
+                                .address(),
                 launch(config),
                 System.getProperty("user.name"),
                 ProcessHandle.current().pid(),

@@ -10,9 +10,11 @@ import java.util.function.UnaryOperator;
 import org.corelink.cluster.ClusterState;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.simulation.PretendGpus;
 import org.corelink.gossip.GossipNode;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeSampler;
@@ -110,8 +112,11 @@ final class OwnNode {
     void start(GossipNode node, UnaryOperator<HostReading> features, BooleanSupplier isWatched) {
         TrafficMeter traffic = new TrafficMeter(node::counters, System::nanoTime);
         NodeSources sources = new NodeSources(
-                GpuVendor.ofThisHost(
-                        config.settings().processKinds(), config.settings().gpuActivity()),
+                config.simulation().isDemo()
+                        ? console.get(PretendGpus.class)
+                        : GpuVendor.ofThisHost(
+                                config.settings().processKinds(),
+                                config.settings().gpuActivity()),
                 KernelLinkSource.ofThisHost(gossip::reportedInterfaces),
                 HostClock.of(config.settings().ntpServer()),
                 ProcSystem.ofThisHost(),
@@ -141,7 +146,7 @@ final class OwnNode {
 
     private void publish(NodeState state, GossipNode node) {
         Optional<NodeState> before = cluster.view().self().map(NodeView::state);
-        cluster.onSelf(state);
+        cluster.onSelf(console.get(JobTracker.class).withTitles(id, state));
         boolean isSame = before.filter(state::hasSameGpusAs)
                 .filter(state::hasSameSettingsAs)
                 .filter(former -> EncryptionSection.in(former).equals(EncryptionSection.in(state)))

@@ -45,11 +45,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code corelink check}: checks this host for the container. {@code --fix} runs commands that fix problems. */
+/** {@code corelink check}: checks this host for the installation that it has. {@code --fix} runs commands that fix problems. */
 @picocli.CommandLine.Command(
         description =
-                "Covers Docker, the GPU driver, ports, the firewall, multicast and the clock. Docker is only needed"
-                        + " for 'corelink start'.",
+                "Covers the GPU driver, ports, the firewall, multicast and the clock. It also covers Docker if that is"
+                        + " installed and CoreLink isn't running without it.",
         footer = {"sudo corelink check --fix", "corelink check ws2"})
 final class CheckCommand extends HostCommand {
     /** Enough to install a package. */
@@ -180,8 +180,13 @@ final class CheckCommand extends HostCommand {
         Requirements requirements = container.requirements(gossip().given().port());
         HostFacts facts = context.host().facts(requirements, context.runner());
         boolean isRunning = heard.senders().stream().anyMatch(Sender::isOwn);
-        List<Finding> findings =
-                new ArrayList<>(Prerequisites.forContainer(isRunning ? facts.withNode() : facts, requirements));
+        HostFacts known = isRunning ? facts.withNode() : facts;
+        boolean isForContainer =
+                isFlagForm || (StatusCommand.isDockerInstalled(context) && !StatusCommand.isRunningOnHost(context));
+        List<Finding> findings = new ArrayList<>(
+                isForContainer
+                        ? Prerequisites.forContainer(known, requirements)
+                        : Prerequisites.forHost(known, requirements));
         findings.add(results);
         slurm(context).ifPresent(findings::add);
         findings.addAll(cluster);

@@ -70,6 +70,10 @@ public final class CommandLineInterface {
         if (invocation.wantsHelp() && word.equals(Optional.of("all"))) {
             return print(HelpText.all(host.command()));
         }
+        if (word.equals(Optional.of(Invocation.CONTAINER))
+                && (invocation.wantsHelp() || invocation.arguments().size() == 1)) {
+            return print(HelpText.container(host.command()));
+        }
         if (invocation.wantsVersion()) {
             return print(List.of(HostCommand.VERSION));
         }

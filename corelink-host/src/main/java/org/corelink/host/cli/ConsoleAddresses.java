@@ -33,16 +33,20 @@ final class ConsoleAddresses {
     void print(HostNames names, int port, NodeCertificate certificate, Instant now) {
         List<String> uncovered =
                 certificate.uncovered().stream().filter(name -> !isOfSite(name)).toList();
+        // A person needs one of each kind.
+        long most = terminal.width().isPresent() ? 1 : Long.MAX_VALUE;
         terminal.print("CoreLink " + Version.CURRENT + " on " + names.name());
         Stream.of(names.name(), names.qualifiedName())
                 .filter(Objects::nonNull)
                 .filter(name -> HostNames.isDnsName(name) && !uncovered.contains(name.toLowerCase(Locale.ROOT)))
                 .distinct()
+                .limit(most)
                 .forEach(name -> printAddress(name, port));
         names.addresses().stream()
                 .filter(address -> !address.isLoopbackAddress())
                 .filter(address -> !uncovered.contains(address.getHostAddress()))
                 .sorted(Comparator.comparing(Inet6Address.class::isInstance)) // IPv4 is easier to type.
+                .limit(most)
                 .forEach(address -> printAddress(inUrl(address), port));
         printAddress("localhost", port);
         terminal.print("CA certificate " + certificate.ca().file() + (certificate.caIsNew() ? " (new)" : ""));

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.host.cli.Subcommand.Group;
@@ -19,16 +18,20 @@ final class HelpText {
     static final String TAGLINE = "CoreLink shows the GPUs in your cluster, who's using them, and what's wrong.";
     static final String FLAG_FORMS =
             "Every command but wait and kill also works as a flag, such as --serve or --nodes. The encrypt command is"
-                    + " also called seal.";
+                    + " also called seal. Docker's commands also work without the word container.";
 
     private static final int VERB_WIDTH = 16;
     private static final int OPTION_WIDTH = 24;
-    private static final Set<String> EVERYDAY =
-            Set.of("status", "nodes", "top", "jobs", "models", "fits", "run", "reserve", "release", "serve", "login");
+    private static final int CONTAINER_WIDTH = 24;
+
+    private static final List<String> EVERYDAY = List.of(
+            "nodes", "run", "jobs", "logs", "wait", "kill", "rerun", "top", "reserve", "release", "demo", "serve",
+            "login");
+
     private static final List<String> EXAMPLES = List.of(
-            "corelink serve --port 8443",
             "corelink nodes --search '2 free gpus with 40gb'",
-            "corelink run -n 2 -- python train.py");
+            "corelink run -d -n 2 -- python train.py",
+            "corelink jobs failed");
 
     private final String program;
     private final List<String> lines = new ArrayList<>();
@@ -42,11 +45,7 @@ final class HelpText {
         HelpText help = new HelpText(program);
         help.header();
         help.lines.add("");
-        Arrays.stream(Group.values())
-                .flatMap(Subcommand::of)
-                .filter(command -> EVERYDAY.contains(command.verb()))
-                .forEach(help::listCommand);
-        help.row("start, stop", VERB_WIDTH, "Start or stop CoreLink in a Docker container");
+        EVERYDAY.stream().map(Subcommand::ofVerb).map(Optional::orElseThrow).forEach(help::listCommand);
         help.examples(EXAMPLES);
         help.paragraph("See '" + program + " help COMMAND' for options, or '" + program + " help all'.");
         return help.lines;
@@ -62,13 +61,34 @@ final class HelpText {
                 help.row("help [COMMAND]", VERB_WIDTH, "Show the options and examples for a command");
                 help.row("version", VERB_WIDTH, "Print the version");
             }
-            Subcommand.of(group).forEach(help::listCommand);
+            if (group == Group.CONTAINER) {
+                help.listContainerCommands();
+            } else {
+                Subcommand.of(group).forEach(help::listCommand);
+            }
         }
         help.arguments("Global options:", Subcommand.globalOptions());
         help.paragraph("Exit codes:");
         Arrays.stream(ExitCode.values()).forEach(code -> help.row(Integer.toString(code.number()), 3, code.meaning()));
         help.paragraph(FLAG_FORMS + " Set defaults for options in /etc/corelink.conf.");
         return help.lines;
+    }
+
+    /** The help for {@code corelink container}. */
+    static List<String> container(String program) {
+        HelpText help = new HelpText(program);
+        help.wrap("Usage: ", program + " container COMMAND [OPTIONS]");
+        help.paragraph(Group.CONTAINER.heading() + ":");
+        help.listContainerCommands();
+        return help.lines;
+    }
+
+    private void listContainerCommands() {
+        Subcommand.of(Group.CONTAINER)
+                .forEach(command ->
+                        row(Invocation.CONTAINER + " " + command.verb(), CONTAINER_WIDTH, command.summary()));
+        row(Invocation.CONTAINER + " logs", CONTAINER_WIDTH, "Print the container's log");
+        row(Invocation.CONTAINER + " check", CONTAINER_WIDTH, "Check this node's prerequisites for the container");
     }
 
     /** The help for one command. {@code spec} supplies the defaults, which can come from a settings file. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A command line, split into its commands and the remaining arguments. The command is the first word that is neither an option nor an
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 record Invocation(List<Subcommand> commands, List<String> arguments, boolean isFlagForm) {
     static final String HELP = "help";
     static final String VERSION = "version";
+    static final String CONTAINER = "container";
 
     /** Web pages and Word replace {@code --} with these. */
     private static final Pattern LONG_DASHES = Pattern.compile("^[\\u2010-\\u2015\\u2212]+");
@@ -28,6 +30,16 @@ record Invocation(List<Subcommand> commands, List<String> arguments, boolean isF
     }
 
     static Invocation of(List<String> typed) {
+        // The flags of logs and check have always meant the container.
+        if (typed.size() > 1
+                && typed.getFirst().equals(CONTAINER)
+                && Subcommand.ofVerb(typed.get(1))
+                        .filter(Invocation::isForContainer)
+                        .isPresent()) {
+            return of(
+                    Stream.concat(Stream.of("--" + typed.get(1)), typed.stream().skip(2))
+                            .toList());
+        }
         List<Subcommand> commands = new ArrayList<>();
         List<String> arguments = new ArrayList<>();
         for (String each : typed) {
@@ -44,6 +56,11 @@ record Invocation(List<Subcommand> commands, List<String> arguments, boolean isF
         }
         Invocation flags = new Invocation(commands, arguments, !commands.isEmpty());
         return commands.isEmpty() || startsWithVerb(typed, commands.getFirst()) ? flags.withVerb() : flags;
+    }
+
+    private static boolean isForContainer(Subcommand command) {
+        return command.group() == Subcommand.Group.CONTAINER
+                || List.of(Subcommand.LOGS, Subcommand.CHECK, Subcommand.STATUS).contains(command);
     }
 
     /** In {@code models --fits}, the first word is the argument of the flag, as it was before there were verbs. */

@@ -2,6 +2,7 @@ package org.corelink.host.cli;
 
 import java.util.List;
 import org.corelink.host.machine.Docker.DockerException;
+import org.corelink.host.terminal.LocalClient;
 import org.corelink.job.command.JobLookup;
 import org.corelink.job.command.JobSyntax;
 import org.corelink.ui.terminal.CommandSyntax;
@@ -24,6 +25,12 @@ final class JobControlCommand extends ClusterCommand {
                 context.terminal().printError("These options need a job's ID: corelink logs --tail 20 ws2/17");
                 return ExitCode.USAGE;
             }
+            if (!isFlagForm
+                    && context.ownContainer().isEmpty()
+                    && StatusCommand.isRunningOnHost(context)
+                    && !hasContainer(context)) {
+                return listOwnJobs(context);
+            }
             return new LogsCommand(arguments.has(JobSyntax.FOLLOW)).run(context);
         }
         if (isLogs && !JobLookup.areIds(arguments.words())) {
@@ -40,5 +47,23 @@ final class JobControlCommand extends ClusterCommand {
                 .printError(syntax.verb() + " must come first, and takes only its own options: "
                         + syntax.examples().getFirst());
         return ExitCode.USAGE;
+    }
+
+    private static boolean hasContainer(CommandContext context) throws InterruptedException {
+        try {
+            return context.docker().state().isPresent();
+        } catch (DockerException e) {
+            // Without Docker or access to it, this user has no container's log to read.
+            return false;
+        }
+    }
+
+    private ExitCode listOwnJobs(CommandContext context) throws InterruptedException {
+        LocalClient local = new ClusterAccess(context).local(port.number);
+        LocalReply reply = local.call("jobs", List.of("--long", "mine"));
+        local.print(reply);
+        context.terminal()
+                .printProgress("To read a job's log: " + context.host().command() + " logs ID");
+        return ClusterAccess.exitCode(reply);
     }
 }

@@ -113,10 +113,13 @@ final class SealCommand extends HostCommand {
     }
 
     static void print(Sealing sealing, CommandContext context, Consumer<String> output) {
-        output.accept((sealing.isNew() ? "New keys   " : "Keys       ") + sealing.file() + ", epoch "
-                + sealing.keyring().current().epoch());
-        output.accept(
-                "Cluster    " + HexFormat.of().toHexDigits(sealing.keyring().cluster()));
+        // Only scripts have a use for these.
+        if (context.terminal().width().isEmpty()) {
+            output.accept((sealing.isNew() ? "New keys   " : "Keys       ") + sealing.file() + ", epoch "
+                    + sealing.keyring().current().epoch());
+            output.accept(
+                    "Cluster    " + HexFormat.of().toHexDigits(sealing.keyring().cluster()));
+        }
         printMode(sealing, context, output);
     }
 

@@ -25,9 +25,11 @@ import org.corelink.host.machine.HostFacts.ProcessFacts;
 import org.corelink.host.machine.ImageServer;
 import org.corelink.host.machine.Prerequisites;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.server.config.ServerConfig;
 import org.corelink.server.gossip.StoredMode;
 import org.corelink.server.process.ServerLog;
+import org.corelink.shared.Demo;
 import org.corelink.shared.Impure;
 import org.corelink.shared.StartException;
 import org.corelink.shared.text.ShellWord;
@@ -84,6 +86,10 @@ final class ServeCommand extends HostCommand {
             description = "Give about half of the simulated nodes a fault, instead of one in eight, to try out alerts.")
     private boolean simulatesFaults;
 
+    /** For {@code lib/demo}. */
+    @Option(names = DemoCommand.SERVER_OPTION, hidden = true, defaultValue = "NONE")
+    private Demo demo = Demo.NONE;
+
     @Override
     void check(Host host) throws IOException {
         console.check(host, this);
@@ -132,7 +138,7 @@ final class ServeCommand extends HostCommand {
                 certificate.current().resolve("ca.crt"),
                 isDemonstration ? Mode.MIXED : chosen,
                 keyring,
-                new SimulatedLab(simulated, simulatesFaults),
+                new SimulatedLab(simulated, simulatesFaults, demo),
                 console.settings());
         try (ConsoleServer server = context.starter().start(config, clusterCa)) {
             new ConsoleAddresses(terminal, config.settings().access(), site)
@@ -152,6 +158,12 @@ final class ServeCommand extends HostCommand {
                 String path = config.settings().access().path().text();
                 container.get().announce(new ImageServer(server.port(), path, config.data(), ca));
             }
+            if (demo != Demo.NONE) {
+                terminal.print("demo port " + server.port());
+            } else if (simulated == 0 && GpuVendor.isAbsent()) {
+                terminal.printProgress("This node has no NVIDIA or AMD GPU. To try CoreLink with pretend ones, run: "
+                        + host.command() + " demo");
+            }
             printSignIn(context, server.port());
             container
                     .map(own -> "To stop CoreLink: " + own.command("stop"))
@@ -160,7 +172,9 @@ final class ServeCommand extends HostCommand {
                     .ifPresent(terminal::print);
             caPort.store(config.data(), terminal);
             try (RenewalAgent agent = new RenewalAgent(store, names, host::attachments, host.clock(), caPort.number)) {
-                agent.start();
+                if (demo == Demo.NONE) {
+                    agent.start();
+                }
                 server.awaitClose();
             }
         }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.gossip.Mode;
 import org.corelink.host.cli.DataFolder.Origin;
 import org.corelink.shared.PrivateFile;
@@ -68,7 +69,8 @@ final class Settings implements IDefaultValueProvider {
             "follow",
             "tail",
             "forwarded",
-            "waiting-since");
+            "waiting-since",
+            "for-demo");
 
     private final List<Path> files;
     private final Map<String, Setting> settings;
@@ -151,7 +153,10 @@ final class Settings implements IDefaultValueProvider {
         PathReader paths = new PathReader(host);
         SettingsReader reader = new SettingsReader(paths);
         Path system = host.systemConfig();
-        Map<String, Setting> settings = new LinkedHashMap<>(reader.read(system));
+        Map<String, Setting> settings = new LinkedHashMap<>();
+        if (Stream.of(arguments).noneMatch(word -> word.startsWith(DemoCommand.SERVER_OPTION))) {
+            settings.putAll(reader.read(system));
+        }
         DataFolder data = dataFolder(host, paths, settings.get(DATA), arguments);
         if (mayUseService && data.origin() == Origin.DEFAULT) {
             data = DataFolder.ofService(host).orElse(data);

@@ -50,6 +50,12 @@ final class StatusCommand extends HostCommand {
         return new ClusterAccess(context).local(null).call(COMMAND, SERVER_JSON).exitCode() != LocalReply.NO_SERVER;
     }
 
+    /** Whether this node's server responds, and runs as the service or by {@code corelink serve}. */
+    static boolean isRunningOnHost(CommandContext context) throws InterruptedException {
+        LocalReply facts = new ClusterAccess(context).local(null).call(COMMAND, SERVER_JSON);
+        return facts.exitCode() == 0 && !isContainer(facts);
+    }
+
     @Override
     ExitCode run(CommandContext context) throws IOException, InterruptedException {
         if (!json) {
@@ -176,7 +182,7 @@ final class StatusCommand extends HostCommand {
         return dockerError.isPresent() && isFlagForm ? ExitCode.FAILED : ExitCode.NOT_RUNNING;
     }
 
-    private static boolean isDockerInstalled(CommandContext context) throws InterruptedException {
+    static boolean isDockerInstalled(CommandContext context) throws InterruptedException {
         return !(context.runner().run(Command.of("docker", "--version")) instanceof ProgramResult.NotInstalled);
     }
 

@@ -19,6 +19,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 enum Subcommand {
     SERVE("serve", Group.SERVER, "Run CoreLink in the foreground until Ctrl-C", ServeCommand::new),
+    DEMO("demo", Group.SERVER, "Try CoreLink in a pretend lab, without a GPU", DemoCommand::new),
     LOGIN("login", Group.SERVER, "Print a one-time sign-in link for the web UI", LoginCommand::new),
 
     START("start", Group.CONTAINER, "Start CoreLink in a container, now and at every boot", StartCommand::new),

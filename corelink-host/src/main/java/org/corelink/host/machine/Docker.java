@@ -19,7 +19,7 @@ import org.corelink.node.exec.ProgramRunner;
  */
 public final class Docker {
     private static final String PROGRAM = "docker";
-    private static final String CHECK = "To find the cause, run: corelink check";
+    private static final String CHECK = "To find the cause, run: corelink container check";
 
     /** Program in the image that prints a token. */
     private static final String API_TOKEN = "/opt/corelink/api-token";

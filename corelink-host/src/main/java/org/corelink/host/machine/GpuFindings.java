@@ -24,9 +24,8 @@ final class GpuFindings {
     private GpuFindings() {}
 
     static List<Finding> of(HostFacts facts) {
-        List<String> others = facts.gpus().others();
-        if (!others.isEmpty()) {
-            return List.of(Finding.ok("GPUs", String.join(", ", others) + " (no extra packages needed)"));
+        if (!facts.gpus().others().isEmpty()) {
+            return List.of(forHost(facts));
         }
         List<Finding> findings = new ArrayList<>();
         findings.add(driver(facts.gpus().list()));
@@ -45,6 +44,22 @@ final class GpuFindings {
                             + " [\"native.cgroupdriver=cgroupfs\"] in /etc/docker/daemon.json"));
         }
         return findings;
+    }
+
+    /** Without a container, CoreLink also starts if the driver doesn't work. */
+    static Finding forHost(HostFacts facts) {
+        List<String> others = facts.gpus().others();
+        if (!others.isEmpty()) {
+            return Finding.ok("GPUs", String.join(", ", others) + " (no extra packages needed)");
+        }
+        Finding driver = driver(facts.gpus().list());
+        return driver.severity() == Finding.Severity.OK
+                ? driver
+                : Finding.warn(
+                        DRIVER,
+                        driver.text(),
+                        "If this node has an NVIDIA GPU, install its driver and reboot. To try CoreLink without one,"
+                                + " run: corelink demo");
     }
 
     private static Finding driver(ProgramResult list) {

@@ -44,6 +44,17 @@ public final class Prerequisites {
         return findings;
     }
 
+    /** The same for the service and {@code corelink serve}, which need neither Docker nor a GPU. */
+    public static List<Finding> forHost(HostFacts facts, Requirements requirements) {
+        List<Finding> findings = new ArrayList<>();
+        if (requirements.gpus()) {
+            findings.add(GpuFindings.forHost(facts));
+        }
+        findings.addAll(NetworkFindings.of(facts.network(), requirements));
+        findings.add(clock(facts));
+        return findings;
+    }
+
     /** Whether CoreLink can read the exit codes of jobs on a kernel with this release. */
     public static Finding jobResults(String kernel, boolean isInContainer) {
         String subject = "Job results";

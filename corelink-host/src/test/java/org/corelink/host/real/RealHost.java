@@ -178,7 +178,10 @@ final class RealHost {
             run("""
                 shopt -s nullglob
                 packages=(/mnt/%1$s/debian/*.deb)
-                ((${#packages[@]} == 0)) || DEBIAN_FRONTEND=noninteractive dpkg --install --force-unsafe-io --force-confnew --skip-same-version "${packages[@]}"
+                export DEBIAN_FRONTEND=noninteractive
+                # Only apt orders packages that pre-depend on others.
+                ((${#packages[@]} == 0)) || dpkg --install --force-unsafe-io --force-confnew --skip-same-version "${packages[@]}" ||
+                    apt-get install --yes --fix-broken --no-install-recommends "${packages[@]}"
                 for command in /mnt/%1$s/conda-forge/bin/*; do [ -e "/usr/bin/${command##*/}" ] || ln -sf "$command" /usr/local/bin; done
                 systemctl daemon-reload
                 """.formatted(program));

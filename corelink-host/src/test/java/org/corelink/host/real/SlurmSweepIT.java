@@ -122,7 +122,8 @@ class SlurmSweepIT {
         }
         assertThat(ws1.runAs("anna", cd + "cut -d' ' -f1 starts").lines())
                 .containsExactlyInAnyOrder("1e-4", "3e-4", "1e-3", "1e-3");
-        await(() -> assertThat(ws1.run("cat mail")).contains("corelink logs " + failed));
+        // A server sends nothing in its first two minutes.
+        await(TIMEOUT, () -> assertThat(ws1.run("cat mail")).contains("corelink logs " + failed));
     }
 
     @Test
@@ -175,7 +176,13 @@ class SlurmSweepIT {
                 + " Priority=4294901759; done");
 
         hosts.getLast().run(REBOOT);
-        await(TIMEOUT, () -> assertThat(starts(cd)).hasSize(3 * StandInGpus.COUNT));
+        await(() -> assertThat(starts(cd))
+                .as(
+                        "%s",
+                        ws1.run("sinfo -NlR; sinfo; squeue -t R,CG")
+                                + ws1.journal("slurmctld")
+                                + hosts.getLast().journal("slurmd"))
+                .hasSize(3 * StandInGpus.COUNT));
         ws1.run(cd + "rm hold");
         RealHost.Result waited = ws1.tryAs("anna", "timeout 600 corelink wait " + String.join(" ", ids));
 
@@ -198,7 +205,8 @@ class SlurmSweepIT {
     @Order(5)
     void nodeWithItsOwnHomeKeepsTheLogAndTheJobFile() throws IOException {
         hosts.getLast()
-                .run("mount -t tmpfs -o uid=$(id -u anna) home /home/anna; cp -a /srv/lan-share/anna/.ssh /home/anna");
+                .run("cp -a /home/anna/.ssh /root/keys; mount -t tmpfs -o uid=$(id -u anna) home /home/anna; cp -a"
+                        + " /root/keys /home/anna/.ssh");
         String id = ws1.runAs("anna", "cd /home/night; corelink run -d --node ws3 -- sh -c 'hostname; exit 3'");
 
         assertThat(ws1.tryAs("anna", "corelink wait " + id).exitCode()).isEqualTo(3);

@@ -74,7 +74,7 @@ enum TextPlace {
             case NODE -> Stream.of(row.node().name());
             case USER -> row.users().stream();
             case LABEL -> row.node().state().host().system().labels().stream().map(Label::toString);
-            case PROGRAM -> programs(row.reading().processes());
+            case PROGRAM -> Stream.concat(programs(row.reading().processes()), row.jobNames().stream());
             case ADDRESS -> Stream.of(row.node().address());
             case SERVED ->
                 row.gpu() == null

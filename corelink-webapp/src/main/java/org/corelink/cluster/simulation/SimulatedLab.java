@@ -3,6 +3,7 @@ package org.corelink.cluster.simulation;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.corelink.shared.Demo;
 
 /**
  * Which simulated nodes run. A node's number decides its hardware, jobs and faults, and about half of all numbers have a fault. A healthy
@@ -10,8 +11,9 @@ import java.util.stream.IntStream;
  *
  * @param size number of nodes, 0 to 254
  * @param hasAllFaults whether every node keeps its own number
+ * @param demo whether this node is a part of the lab, with {@link PretendGpus}
  */
-public record SimulatedLab(int size, boolean hasAllFaults) {
+public record SimulatedLab(int size, boolean hasAllFaults, Demo demo) {
     public static final SimulatedLab NONE = new SimulatedLab(0, false);
 
     private static final int MAX_SIZE = 254;
@@ -34,6 +36,14 @@ public record SimulatedLab(int size, boolean hasAllFaults) {
         if (size < 0 || size > MAX_SIZE) {
             throw new IllegalArgumentException("the number of simulated nodes must be between 0 and " + MAX_SIZE);
         }
+    }
+
+    public SimulatedLab(int size, boolean hasAllFaults) {
+        this(size, hasAllFaults, Demo.NONE);
+    }
+
+    public boolean isDemo() {
+        return demo != Demo.NONE;
     }
 
     /** The number of each node, all different. */

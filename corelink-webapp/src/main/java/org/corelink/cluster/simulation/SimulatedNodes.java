@@ -25,6 +25,7 @@ import org.corelink.gossip.MembershipView;
 import org.corelink.gossip.Mode;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Publication;
+import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeState;
 import org.corelink.node.TrafficMeter;
 import org.corelink.node.reservation.Reservation;
@@ -140,6 +141,14 @@ public final class SimulatedNodes implements AutoCloseable {
                         .filter(node -> node.seconds() % step.toSeconds() == 0)
                         .map(node -> node.state(version, 0))
                         .toList();
+    }
+
+    /** Whose commands wait for the GPUs of a simulated node. */
+    public static List<String> queuedUsers(NodeState state) {
+        Double commands = state.value(NodeMetric.WAITING);
+        return Stream.of("deniz", "grace")
+                .limit(commands == null ? 0 : commands.longValue())
+                .toList();
     }
 
     /** All nodes have run for an hour when the console starts. */

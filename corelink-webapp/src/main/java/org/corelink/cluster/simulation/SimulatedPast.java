@@ -77,7 +77,8 @@ public record SimulatedPast(Map<NodeId, Integer> numbers, long end) {
             }
             boolean isHot = night.has(FaultKind.GPU_HOT, number, gpu, seconds);
             double load = isHot ? 1 : load(number, gpu, seconds);
-            gpus.add(gpu(SimulatedNode.card(number), gpu, load, SimulatedNode.extraHeat(number)));
+            PastGpu usual = gpu(SimulatedNode.card(number), gpu, load, SimulatedNode.extraHeat(number));
+            gpus.add(isHot ? usual : SimulatedRun.past(number, usual, end - seconds));
             sum += load / SimulatedNode.GPUS;
         }
         return Optional.of(new PastNode(id, percent(0.03 + 0.35 * sum), percent(0.08 + 0.5 * sum), gpus));

@@ -69,6 +69,26 @@ public final class SimulatedRun {
                 .withFree(false);
     }
 
+    /** The same for the history, so many seconds before the console started. */
+    static SimulatedPast.PastGpu past(int node, SimulatedPast.PastGpu gpu, long secondsAgo) {
+        long running = BEFORE + TimeUnit.HOURS.toSeconds(1) - secondsAgo;
+        if (!NODES.contains(node) || gpu.index() < FIRST_GPU || running < 0) {
+            return gpu;
+        }
+        SimulatedCard card = SimulatedNode.card(node);
+        boolean isStalled = running >= STALLED;
+        boolean isGone = isStalled && node == CULPRIT_NODE && gpu.index() == CULPRIT_GPU;
+        double power = isGone ? 0.1 : isStalled ? WAITING_POWER : WORKING_POWER + Math.floorMod(running / 60, 7) * 0.01;
+        return new SimulatedPast.PastGpu(
+                gpu.index(),
+                isGone ? 0 : isStalled ? 100 : 97,
+                isGone ? card.memoryMiB / 100 : card.memoryMiB * 4 / 5,
+                (int) SimulatedGpu.celsius(power, 0),
+                (int) (card.powerLimitWatts * power),
+                gpu.smMhz(),
+                gpu.fanPercent());
+    }
+
     private static long running(long seconds) {
         return Math.floorMod(seconds + BEFORE, LENGTH);
     }

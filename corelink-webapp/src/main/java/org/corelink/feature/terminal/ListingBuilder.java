@@ -107,7 +107,11 @@ record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, I
         row.availability().ifPresent(availability -> {
             values.put(ListedRow.GPU_STATUS, GpuStatus.of(row, availability).word());
             if (row.reading().processes() != null) {
-                values.put(ListedRow.JOB, Column.RUN.cell(row).text());
+                values.put(ListedRow.JOB, row.programText());
+                values.put(ListedRow.JOB_TITLE, Column.RUN.cell(row).text());
+            }
+            if (row.isStarting()) {
+                values.put(ListedRow.STARTING, "starting");
             }
             availability
                     .reason()

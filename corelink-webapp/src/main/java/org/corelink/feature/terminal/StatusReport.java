@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
+import org.corelink.cluster.NodeView;
 import org.corelink.gossip.Mode;
+import org.corelink.job.cluster.JobCounts;
 import org.corelink.node.NodeStatus;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
@@ -16,9 +18,10 @@ import org.corelink.ui.table.CellText;
 import org.corelink.ui.table.Listing.Totals;
 import org.corelink.ui.table.StyledLine;
 import org.corelink.ui.table.StyledLine.Style;
+import org.corelink.ui.table.TextTable;
 
 /** The output of {@code corelink status} for a running server. */
-record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster, long silencedAlerts) {
+record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster, long silencedAlerts, JobCounts jobs) {
     private static final int MAX_ALERTS = 5;
     private static final int LABEL_WIDTH = 12;
 
@@ -43,6 +46,16 @@ record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster, l
                 .limit(MAX_ALERTS)
                 .forEach(text -> lines.add(field("", text, Style.PLAIN, color)));
         lines.add(field("GPUs", gpus(totals), Style.PLAIN, color));
+        cluster.view()
+                .self()
+                .map(NodeView::state)
+                .filter(state -> totals.gpus() == 0 && state.hasReadGpus())
+                .ifPresent(state -> TextTable.wrap(
+                                state.explainMissingGpus(), width.orElse(Integer.MAX_VALUE) - LABEL_WIDTH)
+                        .forEach(line -> lines.add(field("", line, Style.FAINT, color))));
+        if (!jobs.isEmpty()) {
+            lines.add(field("Jobs", jobs.text(), Style.PLAIN, color));
+        }
         List<NodeAlert> alerts = cluster.alerts();
         lines.add(field(
                 "Alerts",

@@ -167,7 +167,8 @@ public final class TerminalFeature implements Feature {
                 builder(request),
                 sources.alerts().get().items().stream()
                         .filter(item -> item.section() == AlertList.Section.SILENCED)
-                        .count());
+                        .count(),
+                sources.jobs().get().counts(sources.snapshots().get().view()));
         List<String> arguments = request.arguments();
         if (arguments.isEmpty()) {
             return reply(report.lines(

@@ -100,6 +100,15 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
         return labels().name();
     }
 
+    /** {@code "lr-1e-3 (ws2/17)"}. */
+    public String title() {
+        return shortId().isEmpty() ? name() : name() + " (" + shortId() + ")";
+    }
+
+    public boolean isSimulated() {
+        return parts.stream().anyMatch(JobPart::isSimulated);
+    }
+
     /** See {@link JobLabels#program}. */
     public String program() {
         return labels().program().isEmpty() ? name() : labels().program();

@@ -9,9 +9,13 @@ import org.corelink.job.JobRecord;
  *
  * @param lastOnline when this node last saw that one online
  */
-public record JobPart(NodeId node, String host, JobRecord record, Instant lastOnline) {
+public record JobPart(NodeId node, String host, JobRecord record, Instant lastOnline, boolean isSimulated) {
     /** Stands in for the node of a job that is only known from Slurm's own list. */
     public static final NodeId SLURM = new NodeId("slurm-job");
+
+    public JobPart(NodeId node, String host, JobRecord record, Instant lastOnline) {
+        this(node, host, record, lastOnline, false);
+    }
 
     /** {@code "slurm/4711"}. */
     public static String slurmId(String slurmJob) {

@@ -85,6 +85,14 @@ public record JobStatus(
                         + findingsText();
     }
 
+    /** The same with the cause first: {@code "out of GPU memory (exit code 1)"}. */
+    public String causeText() {
+        return failureCause()
+                .map(cause ->
+                        cause.describe() + " (" + Objects.requireNonNull(result).describe() + ")")
+                .orElseGet(this::resultText);
+    }
+
     /** See {@link JobFindings#afterResult}. */
     public String findingsText() {
         return JobFindings.afterResult(failureCause(), hiddenCrash());
@@ -121,6 +129,11 @@ public record JobStatus(
         return job.records()
                 .flatMap(record -> record.findings().conflicts().stream())
                 .toList();
+    }
+
+    /** Whether it has failed, or its script has hidden a crash. */
+    public boolean hasFailed() {
+        return state == JobState.FAILED || hiddenCrash().isPresent();
     }
 
     public boolean isResultUnknown() {

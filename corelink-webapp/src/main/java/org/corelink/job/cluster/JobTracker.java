@@ -21,6 +21,9 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
+import org.corelink.node.JobTitle;
+import org.corelink.node.NodeMetric;
+import org.corelink.node.NodeState;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the records of all nodes into the jobs of the cluster, and watches the running ones for stalls. Thread-safe. */
@@ -52,6 +55,11 @@ public final class JobTracker {
 
     private volatile List<GpuPause> pauses = List.of();
 
+    private volatile Map<NodeId, List<JobTitle>> titles = Map.of();
+
+    /** The number of recent failures, and the time of the lists that it was counted for. */
+    private volatile Map.Entry<Instant, Long> failures = Map.entry(Instant.MIN, 0L);
+
     private record Lists(List<JobStatus> open, List<JobStatus> ended, Predicate<NodeId> online, Instant time) {}
 
     public Replicas replicas() {
@@ -61,6 +69,49 @@ public final class JobTracker {
     /** The jobs that have started and aren't over, the most GPUs first. */
     public List<JobStatus> runs() {
         return lists.open.stream().filter(status -> status.job().hasStarted()).toList();
+    }
+
+    /** A node's state with the names and IDs of its running jobs. */
+    public NodeState withTitles(NodeId node, NodeState state) {
+        return state.withHost(state.host().with(JobTitle.SECTION, titles.getOrDefault(node, List.of())));
+    }
+
+    private static JobTitle title(Job job, JobPart part) {
+        List<JobRecord.GpuUse> gpus =
+                part.record().gpus().stream().filter(gpu -> gpu.left() == null).toList();
+        return new JobTitle(
+                job.name(),
+                job.shortId(),
+                gpus.stream().map(JobRecord.GpuUse::index).toList(),
+                gpus.stream().flatMap(gpu -> gpu.pids().stream()).toList());
+    }
+
+    public JobCounts counts(ClusterView view) {
+        Lists current = lists;
+        if (!failures.getKey().equals(current.time)) {
+            long failed = all(
+                            Duration.ofDays(1),
+                            part -> part.record().hiddenCrash().isPresent()
+                                    || (part.record().result() instanceof JobResult end
+                                            && end.state() == JobState.FAILED))
+                    .stream()
+                    .filter(JobStatus::hasFailed)
+                    .count();
+            failures = Map.entry(current.time, failed);
+        }
+        long running = current.open.stream()
+                .filter(status -> status.job().hasStarted())
+                .count();
+        // Nodes of earlier releases only publish the length of their queue.
+        long withoutRecords = view.nodes().stream()
+                .filter(node -> node.isAlive()
+                        && !node.self()
+                        && !node.state().simulated()
+                        && RecordHead.of(node).isEmpty())
+                .mapToLong(node ->
+                        Math.round(Objects.requireNonNullElse(node.state().value(NodeMetric.WAITING), 0.0)))
+                .sum();
+        return new JobCounts(running, current.open.size() - running + withoutRecords, failures.getValue());
     }
 
     /** The GPUs that seem to fail a user's jobs. Only the {@linkplain GpuPause#isActive active} ones are paused now. */
@@ -196,6 +247,15 @@ public final class JobTracker {
         pauses = jobs.stream().flatMap(List::stream).map(JobPart::record).anyMatch(GpuPause::isQuickFailure)
                 ? GpuPause.find(replicas.select(now.time().minus(GpuPause.MEMORY), _ -> true))
                 : List.of();
+        Map<NodeId, List<JobTitle>> named = new HashMap<>();
+        open.stream()
+                .map(JobStatus::job)
+                .filter(job -> job.hasStarted() && !job.name().isEmpty())
+                .forEach(job -> job.parts().stream()
+                        .filter(part -> !part.record().isOver())
+                        .forEach(part -> named.computeIfAbsent(part.node(), _ -> new ArrayList<>())
+                                .add(title(job, part))));
+        titles = named;
         open.sort(Comparator.comparingInt(status -> -status.job().gpus().size()));
         lists = new Lists(List.copyOf(open), ended(jobs.stream(), online, since, now.time()), online, now.time());
     }

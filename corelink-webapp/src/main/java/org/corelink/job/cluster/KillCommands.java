@@ -23,7 +23,8 @@ public final class KillCommands {
         Map<String, String> commands = new TreeMap<>();
         for (JobPart part : job.parts()) {
             boolean hasId = !part.shortId().isEmpty();
-            if (HOST_NAME.matcher(part.host()).matches()
+            if (!part.isSimulated()
+                    && HOST_NAME.matcher(part.host()).matches()
                     && (hasId ? !part.record().isOver() : !job.pids(part.node()).isEmpty())) {
                 // A job that handles the signal can exit with any code, so only CoreLink's own kill makes it count as
                 // stopped.

@@ -40,7 +40,7 @@ import org.corelink.node.usage.FailedProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes records for a node that publishes none: one of a release up to e696ff59, or a simulated one. All it has are samples of the GPU processes,
+ * Makes records for a node that publishes none: one of a release up to e696ff59, or one of {@link SimulatedRecords}. All it has are samples of the GPU processes,
  * the {@link LauncherSection}, and recent failures. One thread.
  */
 final class LegacyJobs {

@@ -23,6 +23,7 @@ final class Replica {
     final NodeId node;
     final NodeJobs records;
     final LegacyJobs legacy;
+    final SimulatedRecords simulated;
     String host;
     Instant lastOnline;
     boolean isSimulated;
@@ -55,6 +56,7 @@ final class Replica {
         this.lastOnline = lastOnline;
         this.records = records;
         legacy = new LegacyJobs(node, records);
+        simulated = new SimulatedRecords(node, records);
     }
 
     /** The node publishes records, so its running jobs will come from there. */
@@ -159,6 +161,6 @@ final class Replica {
     }
 
     JobPart part(JobRecord job) {
-        return new JobPart(node, host, job, lastOnline);
+        return new JobPart(node, host, job, lastOnline, isSimulated);
     }
 }

@@ -70,8 +70,12 @@ public final class Replicas {
                 && isSample
                 && node.state().hasReadGpus()
                 && !node.state().host().isPartial()) {
-            replica.onNoHead();
-            replica.legacy.update(node, now);
+            if (replica.isSimulated) {
+                replica.simulated.update(node, now);
+            } else {
+                replica.onNoHead();
+                replica.legacy.update(node, now);
+            }
         }
     }
 

@@ -38,9 +38,9 @@ public final class JobSyntax {
 
     public static final CommandSyntax LOGS = new CommandSyntax(
             "logs",
-            "Print a job's log, or without an ID the container's",
+            "Print a job's log",
             "Only jobs of corelink run -d have a log. Logs on other nodes are read over SSH. --json prints the log's"
-                    + " path.",
+                    + " path. Without an ID, it lists your jobs, or prints the Docker container's log if there is one.",
             new Operands("ID", false, "A job, such as 17, ws2/17 or slurm/4711."),
             List.of(FOLLOW, TAIL, JSON, FORWARDED, ClientSteps.SINCE),
             List.of("corelink logs 17", "corelink logs -f --tail 20 ws2/17"));

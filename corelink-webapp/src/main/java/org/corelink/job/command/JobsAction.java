@@ -182,6 +182,7 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
         if (!known.isEmpty()
                 && (node.self()
                         || !node.isAlive()
+                        || node.state().simulated()
                         || !isDetailed
                         || terminal.columns().isEmpty()
                         || isOthers)) {

@@ -13,6 +13,7 @@ import org.corelink.auth.access.AuditLog;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.simulation.PretendGpus;
 import org.corelink.cluster.simulation.SimulatedNodes;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.QueueEngine;
@@ -94,7 +95,11 @@ public final class Reserving implements Feature {
             Runnable sampleGpus) {
         this.console = console;
         this.engine = engine;
-        jobs = console.run(AllocationWatch.start(slurm, this::gpus, publish));
+        // No scheduler has the demo's GPUs.
+        jobs = console.run(
+                isDemo()
+                        ? new AllocationWatch(List.of(), this::gpus, publish)
+                        : AllocationWatch.start(slurm, this::gpus, publish));
         SlurmListing listing = console.run(new SlurmListing(engine, SlurmJobs.ofHost()::cluster));
         console.add(SlurmListing.class, listing);
 
@@ -135,6 +140,10 @@ public final class Reserving implements Feature {
                         .commands())
                 .orElse(List.of());
         queue.ifPresent(RunQueue::start);
+    }
+
+    private boolean isDemo() {
+        return console.find(PretendGpus.class).isPresent();
     }
 
     /** Cancels those of these jobs that are still queued, and returns their numbers. */
@@ -199,6 +208,7 @@ public final class Reserving implements Feature {
     /** With {@code queue = slurm}, a node also counts as Slurm's while slurmd is stopped. */
     private Optional<String> slurmName() {
         return slurm.nodeName()
+                .filter(_ -> !isDemo())
                 .or(() -> Optional.of("").filter(_ -> engine == QueueEngine.SLURM))
                 .map(name -> name.isEmpty() ? console.get(ConsoleFacts.class).node() : name)
                 .map(name -> SlurmNode.isName(name) ? name : "localhost");

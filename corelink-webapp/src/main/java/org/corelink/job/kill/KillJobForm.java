@@ -6,15 +6,12 @@ import jakarta.inject.Named;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.auth.PasswordQuestion;
 import org.corelink.auth.PersonRequest;
 import org.corelink.auth.access.Role;
 import org.corelink.auth.pam.LoginDefinitions;
 import org.corelink.cluster.NodeAccess;
-import org.corelink.cluster.NodeView;
-import org.corelink.gossip.NodeId;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.KillCommands;
@@ -34,12 +31,14 @@ public class KillJobForm {
     /** Session attribute: the {@link PasswordQuestion} that the next page shows. */
     static final String QUESTION = KillJobForm.class.getName();
 
+    /** Session attribute: the text that the Jobs tab shows next. */
+    static final String RESULT = QUESTION + ".result";
+
     private static final int MAX_LISTED_PIDS = 16;
 
     private final Console console;
     private final HttpServletRequest request;
     private final boolean isAdmin;
-    private final Set<NodeId> simulated;
     private @Nullable PasswordQuestion question;
     private @Nullable Confirmation confirmation;
 
@@ -48,10 +47,6 @@ public class KillJobForm {
         this.console = console;
         this.request = request;
         isAdmin = request.isUserInRole(Role.ADMIN.roleName());
-        simulated = console.view().nodes().stream()
-                .filter(node -> node.state().simulated())
-                .map(NodeView::id)
-                .collect(Collectors.toSet());
     }
 
     /** Whether a job gets the button. It only leads to the confirmation, which says what is possible. */
@@ -60,9 +55,25 @@ public class KillJobForm {
                 && !status.state().isOver()
                 && !status.job().parts().getFirst().isOnlyInSlurm()
                 && (status.job().hasStarted() || !status.job().shortId().isEmpty())
-                && (isAdmin || status.job().user().equals(request.getRemoteUser()))
-                && status.job().gpus().stream()
-                        .noneMatch(gpu -> simulated.contains(gpu.key().node()));
+                && mayStop(status.job());
+    }
+
+    private boolean mayStop(Job job) {
+        return !job.isSimulated() && (isAdmin || job.user().equals(request.getRemoteUser()));
+    }
+
+    /** Whether the user can stop the job with {@code corelink kill}, but not on this node's pages. */
+    public boolean needsCommand(JobStatus status) {
+        Job job = status.job();
+        return !status.state().isOver()
+                && mayStop(job)
+                && !job.shortId().isEmpty()
+                && job.parts().stream().noneMatch(console.get(JobKiller.class)::isHere);
+    }
+
+    /** What the last Cancel has done, once; empty for nothing. */
+    public String takeResult() {
+        return Objects.toString(PersonRequest.take(request, RESULT), "");
     }
 
     /** Where the button leads. Only a job's own node can kill it, so that may be the job's page there. */

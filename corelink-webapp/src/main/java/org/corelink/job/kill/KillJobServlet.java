@@ -14,17 +14,19 @@ import org.corelink.auth.StepUp;
 import org.corelink.auth.access.Role;
 import org.corelink.auth.pam.AccountCheck.UnixAccount;
 import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.job.JobState;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.Sweeps;
 import org.corelink.job.kill.KillPlan.Obstacle;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.corelink.ui.context.Console;
 
 /**
- * Kills a job's processes on this node, or cancels a queued job: {@code POST} with the session's token and {@code job}, and {@code force=true} for SIGKILL. It
- * redirects to the job's page, which shows the result or asks for the password.
+ * Kills a job's processes on this node, or cancels a queued job: {@code POST} with the session's token and {@code job}, and {@code force=true} for SIGKILL. With
+ * {@code sweep=true}, it cancels the queued jobs of that job's sweep on this node. It redirects to the job's page, which shows the result or asks for the password.
  */
 @Impure
 public final class KillJobServlet extends FormServlet {
@@ -126,10 +128,33 @@ public final class KillJobServlet extends FormServlet {
                 askForPassword(problem);
                 redirect(request, response, "/" + job.address());
             } else {
-                boolean isCancelled = killer.cancel(List.of(job), requester()).isEmpty();
+                List<Job> jobs = isForSweep() ? queuedInSweep() : List.of(job);
+                int cancelled = jobs.size() - killer.cancel(jobs, requester()).size();
+                boolean isCancelled = cancelled > 0 || isForSweep();
+                if (isCancelled) {
+                    String what = isForSweep()
+                            ? cancelled + (cancelled == 1 ? " queued job" : " queued jobs") + " of " + job.user()
+                                    + " on this node. Running jobs go on"
+                            : job.title();
+                    request.getSession().setAttribute(KillJobForm.RESULT, "Cancelled " + what + ".");
+                }
                 console.get(JobTracker.class).refresh(console.view(), new Moment(Instant.now(), System.nanoTime()));
                 redirect(request, response, isCancelled ? "/jobs" : "/" + job.address() + "&kill=ask");
             }
+        }
+
+        private boolean isForSweep() {
+            return text(request, "sweep").equals("true");
+        }
+
+        /** A job joins a sweep while one of its jobs is queued, so a user's queued jobs are all in the same one. */
+        private List<Job> queuedInSweep() {
+            return console.get(JobTracker.class).all().stream()
+                    .filter(status -> status.state() == JobState.QUEUED)
+                    .map(JobStatus::job)
+                    .filter(each -> each.user().equals(job.user())
+                            && each.parts().stream().allMatch(part -> Sweeps.mayJoin(part) && killer.isHere(part)))
+                    .toList();
         }
 
         void askForPassword(Optional<String> problem) {
@@ -138,7 +163,9 @@ public final class KillJobServlet extends FormServlet {
                             KillJobForm.QUESTION,
                             PasswordQuestion.of(
                                     request,
-                                    (job.hasStarted() ? "kill " : "cancel ") + job.name(),
+                                    isForSweep()
+                                            ? "cancel the queued jobs of " + job.user()
+                                            : (job.hasStarted() ? "kill " : "cancel ") + job.title(),
                                     problem.orElse(null)));
         }
 

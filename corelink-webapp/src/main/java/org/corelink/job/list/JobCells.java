@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
+import org.corelink.job.JobSummary;
 import org.corelink.job.list.JobEntry.Metrics;
 import org.corelink.job.list.JobEntry.State;
 import org.jspecify.annotations.Nullable;
@@ -17,14 +18,23 @@ public record JobCells(String waited, String runtime, String utilization, String
     public static JobCells of(JobEntry entry, Instant now) {
         Metrics metrics = entry.metrics();
         String missing = (entry.state().isActive() ? Cell.UNKNOWN : Cell.NONE).text();
+        JobSummary summary = entry.status() != null && entry.status().state().isOver()
+                ? entry.status().job().summary()
+                : JobSummary.UNKNOWN;
         boolean hasNoRuntime = entry.state().group() == State.RESERVED
                 || entry.queue() != null
                 || (entry.start() == null && entry.end() != null);
         return new JobCells(
                 text(entry.waited(now), JobCells::duration, Cell.NONE.text()),
                 hasNoRuntime ? Cell.NONE.text() : text(entry.runtime(now), JobCells::duration, Cell.UNKNOWN.text()),
-                text(metrics.utilizationPercent(), percent -> percent + "%", missing),
-                text(metrics.gpuMemoryBytes(), JobCells::gigabytes, missing),
+                text(
+                        metrics.utilizationPercent(),
+                        percent -> percent + "%",
+                        text(summary.utilizationPercent(), mean -> Math.round(mean) + "% mean", missing)),
+                text(
+                        metrics.gpuMemoryBytes(),
+                        JobCells::gigabytes,
+                        text(summary.peakGpuMemoryMiB(), peak -> gigabytes(peak * BYTES_PER_MIB) + " peak", missing)),
                 text(metrics.cpuCores(), Quantity::tenths, missing),
                 text(metrics.ramBytes(), JobCells::gigabytes, missing));
     }
@@ -68,5 +78,10 @@ public record JobCells(String waited, String runtime, String utilization, String
     /** From left to right. */
     public List<String> texts() {
         return List.of(waited, runtime, utilization, gpuMemory, cpu, ram);
+    }
+
+    /** Those that the Jobs tab has. */
+    public List<String> pageTexts() {
+        return List.of(waited, runtime, utilization, gpuMemory);
     }
 }

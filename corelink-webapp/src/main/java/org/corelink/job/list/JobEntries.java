@@ -267,7 +267,8 @@ public final class JobEntries {
      * @param listed the Slurm jobs that have a row even if they use no GPU
      */
     Stream<JobEntry> bookings(NodeView node, Set<Job.GpuKey> used, Set<String> listed) {
-        List<NodeBookings.Queued> queue = RecordHead.of(node).isPresent() ? List.of() : NodeBookings.queue(node);
+        List<NodeBookings.Queued> queue =
+                RecordHead.of(node).isPresent() || node.state().simulated() ? List.of() : NodeBookings.queue(node);
         Stream<JobEntry> held = node.state().host().reservations().reservations().stream()
                 .filter(each -> each.isCurrent(now)
                         && !each.isUnidentified()

@@ -209,6 +209,21 @@ public final class JobRecorder implements AutoCloseable {
                 .collect(Collectors.toMap(OpenJob::number, job -> Objects.requireNonNull(job.runProcess())));
     }
 
+    /** The process ID of the command that {@code corelink run} has given each GPU to, if it started this long ago. */
+    public synchronized Map<Integer, Long> commandsByGpu(Duration age) {
+        Instant latest = clock.get().time().minus(age);
+        Map<Integer, Long> commands = new HashMap<>();
+        for (OpenJob job : book.active()) {
+            RunningProcess process = job.runProcess();
+            if (process != null
+                    && host.isRunning(process)
+                    && job.toRecord().begin().isBefore(latest)) {
+                job.toRecord().givenGpus().forEach(gpu -> commands.put(gpu, process.pid()));
+            }
+        }
+        return commands;
+    }
+
     /** The queued command was told to exit, so it won't ask again, even if it is suspended now. */
     public synchronized void onRefused(RunningProcess process) {
         onDisconnected(process);

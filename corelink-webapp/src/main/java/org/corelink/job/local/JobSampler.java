@@ -17,7 +17,7 @@ import org.corelink.node.usage.JobLoad;
 import org.jspecify.annotations.Nullable;
 
 /** Measures a job from its node's latest sample. */
-final class JobSampler {
+public final class JobSampler {
     private static final double SECONDS_PER_HOUR = 3_600;
 
     /** The power limit is no such reason, because most GPUs run at it under full load. */
@@ -34,7 +34,7 @@ final class JobSampler {
      *
      * @param jobsOnGpu how many jobs have processes on the GPU with an index
      */
-    static JobSummary measure(NodeState node, JobRecord job, IntUnaryOperator jobsOnGpu, long seconds) {
+    public static JobSummary measure(NodeState node, JobRecord job, IntUnaryOperator jobsOnGpu, long seconds) {
         Set<Long> pids = job.gpus().stream().flatMap(gpu -> gpu.pids().stream()).collect(Collectors.toSet());
         if (pids.isEmpty() || seconds <= 0) {
             return JobSummary.UNKNOWN;

@@ -5,23 +5,27 @@ import jakarta.inject.Inject;
 import jakarta.inject.Named;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.corelink.job.cluster.JobCounts;
+import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.reservation.NodeBookings;
 import org.corelink.job.reservation.NodeBookings.Queued;
 import org.corelink.ui.context.Console;
 
-/** Who is queued for this node's GPUs, for the start page of a single node. */
+/** The number of jobs, and who is queued, for the start page of a single node. */
 @Named
 @RequestScoped
 public class HostQueuePage {
     private final List<Queued> queue;
+    private final JobCounts counts;
 
     @Inject
     public HostQueuePage(Console console) {
         queue = console.view().self().map(NodeBookings::queue).orElse(List.of());
+        counts = console.get(JobTracker.class).counts(console.view());
     }
 
-    public int getCount() {
-        return queue.stream().mapToInt(Queued::count).sum();
+    public JobCounts getCounts() {
+        return counts;
     }
 
     public String getUsers() {

@@ -28,7 +28,7 @@ public final class JobFeed {
         Map<String, List<String>> next = new HashMap<>();
         list.entries()
                 .forEach(entry ->
-                        next.put(entry.id(), JobCells.of(entry, list.time()).texts()));
+                        next.put(entry.id(), JobCells.of(entry, list.time()).pageTexts()));
         Map<String, List<String>> changed = new HashMap<>(next);
         cells.forEach((id, before) -> {
             if (!changed.remove(id, before)) {

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -25,6 +24,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Quantity;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobSummary;
+import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.Job.GpuKey;
 import org.corelink.job.cluster.Job.JobGpu;
 import org.corelink.job.cluster.JobPart;
@@ -37,6 +37,8 @@ import org.corelink.job.list.JobEntries;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.list.JobUsage;
 import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.usage.ExitReason;
+import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.page.ReaderZone;
 import org.corelink.ui.page.node.NodePage;
@@ -52,8 +54,11 @@ public class JobPage {
     private static final int MOST_COMMANDS = 8;
     private static final long MIB_PER_GB = 1_024;
 
-    /** A text in the middle has no room in this part of the width. */
-    private static final double EDGE = 0.1;
+    /** A shorter job has too few samples. */
+    private static final Duration SHORTEST_CHARTED = Duration.ofMinutes(1);
+
+    /** The time of a stall hides the ticks within this share of the width. */
+    private static final double STALL_ROOM = 0.17;
 
     private final String user;
     private final String program;
@@ -169,6 +174,9 @@ public class JobPage {
 
     /** Utilization, GPU memory and power of its GPUs, as far as they are known. */
     public List<JobChart> getCharts() {
+        if (!isCharted()) {
+            return List.of();
+        }
         Set<GpuKey> gpus = samples.gpus().keySet();
         List<@Nullable Integer> memory = samples.combined(gpus, GpuMetric.MEMORY_USED, false);
         return Stream.of(
@@ -181,6 +189,14 @@ public class JobPage {
                         power(gpus))
                 .filter(chart -> !chart.line().isEmpty())
                 .toList();
+    }
+
+    public boolean isCharted() {
+        Job job = status().job();
+        return job.hasStarted()
+                && Duration.between(job.start(), Objects.requireNonNullElse(status().end(), now))
+                                .compareTo(SHORTEST_CHARTED)
+                        >= 0;
     }
 
     private JobChart power(Collection<GpuKey> gpus) {
@@ -226,10 +242,9 @@ public class JobPage {
 
     /** Only on the job's own node, for its owner and root; null otherwise. */
     public JobRecord.@Nullable JobCommand getCommand() {
-        boolean maySee = reader.equals("root") || (isOwn && !isUserGuessed());
         return status().job().parts().stream()
                 .map(part -> part.record().command())
-                .filter(command -> maySee && command != null)
+                .filter(command -> maySee() && command != null)
                 .findFirst()
                 .orElse(null);
     }
@@ -245,35 +260,48 @@ public class JobPage {
                 : Quantity.watts(known.stream().mapToLong(Integer::longValue).sum());
     }
 
-    /**
-     * The moment at which it stalled, in the drawings.
-     *
-     * @param place {@code "64.2%"} of their width
-     * @param side {@code start}, {@code middle} or {@code end}: where its text begins, so that it has room
-     */
-    public record Stop(String place, String side) {}
+    private TimeAxis axis() {
+        return new TimeAxis(samples.start(), samples.end());
+    }
 
     /** Null unless it is stalled. */
-    public @Nullable Stop getStop() {
+    public TimeAxis.@Nullable Mark getStop() {
         Instant stop = status().stalledSince();
-        if (stop == null) {
-            return null;
+        return stop == null ? null : axis().mark(stop, String.valueOf(zone.localise(Quantity.time(stop))));
+    }
+
+    public List<TimeAxis.Mark> getTicks() {
+        TimeAxis.Mark stop = getStop();
+        return axis().ticks(zone.zone()).stream()
+                .filter(tick -> stop == null || Math.abs(tick.share() - stop.share()) > STALL_ROOM)
+                .toList();
+    }
+
+    /** Whether the exits of its workers say no more than its result does. */
+    public boolean isExplainedByResult() {
+        JobStatus job = status();
+        return job.job().gpus().size() <= 1
+                && job.exit() instanceof ExitReason.Code code
+                && job.job().parts().stream()
+                        .flatMap(part -> part.record().processes().exits().stream())
+                        .allMatch(exit -> exit.reason().equals(code));
+    }
+
+    /** The commands for a detached job that the reader can use, by the keys of their labels. */
+    public List<Map.Entry<String, String>> getJobCommands() {
+        Job job = status().job();
+        if (!job.isDetached() || !maySee()) {
+            return List.of();
         }
-        double length =
-                Math.max(1, Duration.between(samples.start(), samples.end()).toSeconds());
-        double place = Math.clamp(Duration.between(samples.start(), stop).toSeconds() / length, 0, 1);
-        return new Stop(
-                String.format(Locale.ROOT, "%.1f%%", 100 * place),
-                place < EDGE ? "start" : place > 1 - EDGE ? "end" : "middle");
+        String id = ShellWord.of(job.shortId());
+        Map.Entry<String, String> logs = Map.entry("read", "corelink logs " + id);
+        return isOwn && job.stored() != null && status().state().isOver()
+                ? List.of(logs, Map.entry("rerun", "corelink rerun " + id))
+                : List.of(logs);
     }
 
-    /** When the drawings begin. */
-    public String getStart() {
-        return String.valueOf(zone.localise(Quantity.time(samples.start())));
-    }
-
-    public String getEnd() {
-        return String.valueOf(zone.localise(Quantity.time(samples.end())));
+    private boolean maySee() {
+        return reader.equals("root") || (isOwn && !isUserGuessed());
     }
 
     /** Commands that end it, for its user, while it stands still. */

@@ -9,11 +9,14 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -22,7 +25,9 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.Quantity;
 import org.corelink.job.cluster.JobPart;
+import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.kill.KillJobForm;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobEntry.Place;
@@ -41,15 +46,19 @@ import org.corelink.ui.page.ReaderZone;
 import org.corelink.ui.page.node.NodePage;
 import org.jspecify.annotations.Nullable;
 
-/** The Jobs tab. The URL has the search, the state, the period, the sort order and the page. */
+/** The Jobs tab. The URL has the search, the state, the period, the sort order, the page and the open sweep. */
 @Named
 @RequestScoped
 @Impure
 public class JobsPage {
     private static final int PAGE_SIZE = 100;
     private static final int NEAR_PAGES = 10;
-    private static final List<State> TABS =
-            List.of(State.RUNNING, State.STALLED, State.QUEUED, State.RESERVED, State.FINISHED, State.FAILED);
+
+    /** The state of earlier releases' links, which has all jobs that are over. */
+    private static final String FINISHED = State.FINISHED.key();
+
+    /** The searches that still show a sweep as one row. */
+    private static final Set<String> UNFILTERED = Set.of("", "mine");
 
     private final Console console;
     private final HttpServletRequest request;
@@ -64,10 +73,15 @@ public class JobsPage {
     private final JobPeriod period;
     private final int layout;
     private final List<Row> rows;
+    private final KillJobForm killing;
+    private final Map<String, SweepRow> sweeps;
+    private final @Nullable SweepRow open;
+    private final boolean isGrouped;
     private String fault = "";
 
     @Inject
-    public JobsPage(Console console, HttpServletRequest request) {
+    public JobsPage(Console console, HttpServletRequest request, KillJobForm killing) {
+        this.killing = killing;
         this.console = console;
         this.request = request;
         boot = console.get(ConsoleFacts.class).boot();
@@ -81,15 +95,26 @@ public class JobsPage {
         layout = JobFeed.layout(
                 (period == JobPeriod.HOUR ? recorded : JobList.of(tracker, JobPeriod.HOUR, view, all.time()))
                         .with(SlurmLookup.live(slurm, tracker, view), view));
-        found = search();
-        state = TABS.stream()
-                .map(State::key)
+        sweeps = SweepRow.find(all.entries());
+        open = sweeps.get(parameter("sweep"));
+        found = search().filter(entry -> open == null || isIn(open, entry));
+        state = Stream.concat(Stream.of(JobTab.values()).map(JobTab::key), Stream.of(FINISHED))
                 .filter(parameter("state")::equals)
                 .findFirst()
                 .orElse("");
         order = JobOrder.parse(parameter("sort"));
+        isGrouped = open == null
+                && state.isEmpty()
+                && order.text().isEmpty()
+                && UNFILTERED.contains(parameter("q").strip())
+                && parameter("node").isEmpty();
+        Set<String> listed = new HashSet<>();
         shown = found.entries().stream()
-                .filter(entry -> state.isEmpty() || entry.isIn(State.valueOf(state.toUpperCase(Locale.ROOT))))
+                .filter(entry -> state.isEmpty()
+                        || JobTab.of(entry).key().equals(state)
+                        || (state.equals(FINISHED) && entry.isIn(State.FINISHED)))
+                .filter(entry ->
+                        sweepOf(entry).map(sweep -> listed.add(sweep.id())).orElse(true))
                 .sorted(order.comparator(all.time()))
                 .toList();
         String asked = parameter("page");
@@ -100,6 +125,16 @@ public class JobsPage {
                 .limit(PAGE_SIZE)
                 .map(entry -> row(entry, zone))
                 .toList();
+    }
+
+    private boolean isIn(SweepRow sweep, JobEntry entry) {
+        SweepRow own = sweeps.get(entry.id());
+        return own != null && own.id().equals(sweep.id());
+    }
+
+    /** The sweep that takes the place of a job's row. */
+    private Optional<SweepRow> sweepOf(JobEntry entry) {
+        return Optional.ofNullable(sweeps.get(entry.id())).filter(_ -> isGrouped);
     }
 
     private String parameter(String name) {
@@ -139,9 +174,10 @@ public class JobsPage {
         return link(search, state, sort, period, page);
     }
 
-    private static String link(String search, String state, String sort, JobPeriod period, int page) {
+    private String link(String search, String state, String sort, JobPeriod period, int page) {
         String query = Stream.of(
                         "q=" + URLEncoder.encode(search, StandardCharsets.UTF_8),
+                        "sweep=" + URLEncoder.encode(getSweepId(), StandardCharsets.UTF_8),
                         "state=" + state,
                         "sort=" + sort,
                         "period=" + (period == JobPeriod.DAY ? "" : period.key()),
@@ -155,6 +191,8 @@ public class JobsPage {
      * A row of the table.
      *
      * @param release the reservation that the reader may release; null for none
+     * @param command kills the job, if only a terminal can; otherwise empty
+     * @param sweep null unless the row stands for all jobs of this sweep
      */
     public record Row(
             JobEntry entry,
@@ -163,27 +201,62 @@ public class JobsPage {
             String styleClass,
             String placeLink,
             String placeHint,
-            @Nullable Place release) {}
+            @Nullable Place release,
+            String command,
+            @Nullable ShownSweep sweep) {}
+
+    /**
+     * A sweep, and how the reader can cancel its queued jobs.
+     *
+     * @param here those on this node
+     * @param command for those on other nodes; empty if there are none
+     */
+    public record ShownSweep(SweepRow row, List<JobStatus> here, String command) {}
+
+    private ShownSweep shown(SweepRow sweep) {
+        return new ShownSweep(
+                sweep,
+                sweep.queued().stream().filter(killing::canCancel).toList(),
+                SweepRow.killCommand(
+                        sweep.queued().stream().filter(killing::needsCommand).toList()));
+    }
+
+    /** Null unless the page lists the jobs of one sweep. */
+    public @Nullable ShownSweep getSweep() {
+        return open == null ? null : shown(open);
+    }
+
+    public String getSweepId() {
+        return open == null ? "" : open.id();
+    }
 
     private Row row(JobEntry entry, ReaderZone zone) {
         boolean isOwn = entry.isOf(request.getRemoteUser());
         boolean mayRelease =
                 entry.state() == State.RESERVED && (isOwn || request.isUserInRole(Role.OPERATOR.roleName()));
+        Optional<SweepRow> sweep = sweepOf(entry);
+        String detail = entry.describe(time -> String.valueOf(zone.localise(Quantity.time(time))));
         return new Row(
                 entry,
                 JobCells.of(entry, all.time()),
-                entry.describe(time -> String.valueOf(zone.localise(Quantity.time(time)))),
+                JobTab.of(entry) == JobTab.SUCCEEDED ? detail.replace(" Result: exit code 0.", "") : detail,
                 "job-"
-                        + (entry.facts().isResultUnknown() || entry.facts().isSuspended()
-                                        ? State.STOPPED
-                                        : entry.state())
-                                .key()
+                        + sweep.map(each -> each.state() + " sweep")
+                                .orElse((entry.facts().isResultUnknown()
+                                                        || entry.facts().isSuspended()
+                                                ? State.STOPPED
+                                                : entry.state())
+                                        .key())
                         + (isOwn ? " mine" : ""),
                 entry.places().size() == 1 && !entry.places().getFirst().node().equals(JobPart.SLURM)
                         ? NodePage.address(entry.places().getFirst().node())
                         : entry.link(),
                 entry.places().stream().map(Place::host).collect(Collectors.joining(", ")),
-                mayRelease ? entry.places().getFirst() : null);
+                mayRelease ? entry.places().getFirst() : null,
+                SweepRow.killCommand(Stream.ofNullable(entry.status())
+                        .filter(killing::needsCommand)
+                        .toList()),
+                sweep.map(this::shown).orElse(null));
     }
 
     public List<Row> getRows() {
@@ -192,12 +265,22 @@ public class JobsPage {
 
     public record Link(String key, String text, String href, boolean current) {}
 
-    /** A tab for all rows and one for each group, with the number that match the search. */
+    /** A tab for all rows, and one for each state that has some or is chosen, with the number that match the search. */
     public List<Link> getTabs() {
-        int total = JobList.groups().stream().mapToInt(found::count).sum();
-        return Stream.concat(
-                        Stream.of(tab("", total)), TABS.stream().map(group -> tab(group.key(), found.count(group))))
-                .toList();
+        List<Link> tabs = new ArrayList<>();
+        int total = 0;
+        for (JobTab tab : JobTab.values()) {
+            int count = tab.count(found.entries());
+            total += count;
+            if (count > 0 || tab.key().equals(state)) {
+                tabs.add(tab(tab.key(), count));
+            }
+        }
+        if (state.equals(FINISHED)) {
+            tabs.add(tab(FINISHED, found.count(State.FINISHED)));
+        }
+        tabs.addFirst(tab("", total));
+        return tabs;
     }
 
     private Link tab(String key, int count) {
@@ -222,7 +305,7 @@ public class JobsPage {
                 .count();
         return count == 0 || !state.equals(State.FAILED.key())
                 ? null
-                : new Link("", Quantity.count(count), link((getSearch() + " ended").strip(), "", "", 1), false);
+                : new Link("", Quantity.count(count), link(getSearch(), JobTab.ENDED.key(), "", 1), false);
     }
 
     public JobPeriod getPeriod() {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param purpose in the user's words, or the job
  * @param unused since when the user has run nothing there; empty if that is short
  * @param others who else uses these GPUs now; empty for nobody
- * @param job whether a program has taken the GPUs, by Slurm or {@code corelink --run}
+ * @param job whether a program has taken the GPUs, as by Slurm. Those of {@code corelink run} are listed as jobs
  */
 public record ReservationLine(
         List<Integer> gpus,
@@ -53,6 +53,7 @@ public record ReservationLine(
 
     private static Stream<ReservationLine> current(NodeView node) {
         return node.state().host().reservations().reservations().stream()
+                .filter(each -> each.scheduler() != Reservation.Scheduler.CORELINK)
                 .map(each -> new ReservationLine(
                         each.gpus(),
                         each.user(),

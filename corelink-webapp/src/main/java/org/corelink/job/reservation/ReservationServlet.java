@@ -77,7 +77,7 @@ public final class ReservationServlet extends FormServlet {
             throws IOException {
         Optional<String> commands = view.get()
                 .node(id)
-                .filter(_ -> result.isDone())
+                .filter(node -> result.isDone() && !node.state().simulated())
                 .map(node -> HeldGpus.shellCommand(
                         node,
                         TypedRequest.toEnd(request.getRemoteUser(), String.join(",", request.getParameterValues("gpu")))

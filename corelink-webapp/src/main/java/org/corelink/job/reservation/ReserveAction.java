@@ -162,6 +162,10 @@ final class ReserveAction {
     }
 
     private String text(HeldGpus held) {
+        if (held.node().state().simulated()) {
+            return "Reserved " + held.describe(time)
+                    + ". That node is simulated, so it can't run commands.\nTo release early: " + held.releaseCommand();
+        }
         return """
             Reserved %s.
 
@@ -184,7 +188,7 @@ final class ReserveAction {
     private static String json(HeldGpus held) {
         return JsonFields.toText(json -> {
             held.write(json);
-            json.text("ssh", NodeNames.ssh(held.node()))
+            json.text("ssh", held.node().state().simulated() ? null : NodeNames.ssh(held.node()))
                     .object(
                             "environment",
                             variables -> HeldGpus.environment(held.node(), held.gpus())

@@ -1,22 +1,17 @@
 package org.corelink.job.reservation;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.corelink.cluster.simulation.SimulatedNode;
 import org.corelink.cluster.simulation.SimulatedNodes;
 import org.corelink.gossip.NodeId;
-import org.corelink.job.QueueOrder;
-import org.corelink.job.queue.QueueReading;
-import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeState;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
@@ -34,11 +29,8 @@ public final class SimulatedPlans {
             IntStream.range(0, SimulatedNode.GPUS).boxed().toList();
     private static final LocalTime EVENING = LocalTime.of(20, 0);
     private static final int NIGHT_HOURS = 12;
-    private static final List<String> WAITING = List.of("deniz", "grace");
-    private static final Duration QUEUED_FOR = Duration.ofMinutes(12);
 
     private final SimulatedNodes nodes;
-    private final Map<NodeId, Long> queuedSince = new ConcurrentHashMap<>();
     private final Map<NodeId, PlanBook> books = new ConcurrentHashMap<>();
 
     private SimulatedPlans(SimulatedNodes nodes, Instant now) {
@@ -85,24 +77,10 @@ public final class SimulatedPlans {
     private NodeState addTo(NodeId node, NodeState state) {
         PlanBook plans = books.get(node);
         var _ = plans.look(Instant.now(), request -> nodes.apply(node, request).orElseThrow());
-        Double commands = state.value(NodeMetric.WAITING);
-        List<String> waiting = WAITING.stream()
-                .limit(commands == null ? 0 : commands.longValue())
-                .toList();
+        List<String> waiting = SimulatedNodes.queuedUsers(state);
         return plans.plans().isEmpty() && waiting.isEmpty()
                 ? state
-                : state.withHost(queue(node, state, waiting)
-                        .addTo(state.host())
-                        .with(PlanReading.SECTION, new PlanReading(plans.plans(), waiting, null, null)));
-    }
-
-    private QueueReading queue(NodeId node, NodeState state, List<String> users) {
-        long uptime = Objects.requireNonNullElse(state.uptimeSeconds(), 0L);
-        long since = queuedSince.computeIfAbsent(node, _ -> Math.max(0, uptime - QUEUED_FOR.toSeconds()));
-        return new QueueReading(
-                users.stream()
-                        .map(user -> new QueueReading.Group(1, 2, since, user, "finetune.py"))
-                        .toList(),
-                QueueOrder.FAIR);
+                : state.withHost(
+                        state.host().with(PlanReading.SECTION, new PlanReading(plans.plans(), waiting, null, null)));
     }
 }

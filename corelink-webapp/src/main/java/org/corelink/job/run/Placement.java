@@ -231,11 +231,20 @@ public final class Placement {
                 .filter(node -> isTrusted(node) && search.possible(node) >= count)
                 .toList();
         if (suitable.isEmpty()) {
+            String missing = view.get()
+                    .self()
+                    .map(NodeView::state)
+                    .filter(state -> state.hasReadGpus() && state.gpus().isEmpty())
+                    .map(state -> " This node has no GPU. " + state.explainMissingGpus())
+                    .orElse("");
+            boolean hasSimulated =
+                    view.get().nodes().stream().anyMatch(node -> node.state().simulated());
             throw new CommandException(
                     CommandException.TOO_MANY,
                     "No node has " + count + (count == 1 ? " GPU" : " GPUs")
                             + " that can match. Other nodes only count if they're online, up to date and in the same"
-                            + " encrypted cluster.");
+                            + " encrypted cluster." + (hasSimulated ? " Simulated nodes can't run commands." : "")
+                            + missing);
         }
         return suitable;
     }

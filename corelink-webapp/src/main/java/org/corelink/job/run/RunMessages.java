@@ -139,7 +139,7 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
     String others(RunQuestion question, GpuSearch search) {
         int count = question.count();
         return view.get().nodes().stream()
-                .filter(node -> !node.self() && search.free(node) >= count)
+                .filter(node -> !node.self() && !node.state().simulated() && search.free(node) >= count)
                 .max(Comparator.comparingLong(search::free))
                 .map(node -> node.name() + " has " + search.free(node) + " free. " + howToUse(node, count))
                 .orElseGet(() -> ReservationMessages.asleep(view.get(), count, search));
@@ -157,7 +157,8 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
         NodeView node = self();
         // A container without GPUs does not see the processes of its host either.
         if (node.state().gpus().isEmpty()) {
-            return Optional.of("CoreLink doesn't see any GPUs on " + node.name() + ".");
+            return Optional.of("CoreLink doesn't see any GPUs on " + node.name() + ". "
+                    + node.state().explainMissingGpus());
         }
         long all = node.state().gpus().stream()
                 .mapToLong(gpu -> gpu.parts().size())

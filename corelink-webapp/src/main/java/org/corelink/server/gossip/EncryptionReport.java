@@ -20,9 +20,6 @@ import org.corelink.ui.context.NodeEncryption.State;
 
 /** Works out each node's encryption from what it publishes, and from the packets that this node rejects. */
 final class EncryptionReport {
-    static final String SIMULATION =
-            "This is a simulation with temporary keys. To encrypt a real cluster, start CoreLink without --simulate.";
-
     /** Releases that only read their keys at startup. 0.01.x doesn't publish its version. */
     private static final Pattern NEEDS_RESTART =
             Pattern.compile("|0\\.02\\.0(?:\\+.*+)?|0\\.02\\.1\\+(?:ee3a351|bfe7d44).*+");
@@ -182,7 +179,7 @@ final class EncryptionReport {
     private List<String> notes() {
         List<String> notes = new ArrayList<>(self.settings().problems());
         if (self.isSimulation()) {
-            notes.add(SIMULATION);
+            notes.add(EncryptionStatus.SIMULATION);
         } else if (self.fixedMode().equals(Optional.of(Mode.OPEN))) {
             notes.add("This node was started with --gossip unencrypted, so encryption can't be turned on. Remove the"
                     + " option from the command line or settings file, and restart CoreLink.");

@@ -166,7 +166,7 @@ public final class EncryptionService implements Encryption {
     @Override
     public synchronized void turnOffUnencrypted() throws EncryptionException {
         if (isSimulation) {
-            throw new EncryptionException(EncryptionReport.SIMULATION, null);
+            throw new EncryptionException(EncryptionStatus.SIMULATION, null);
         }
         reload();
         Keyring keys = settings.keys()

@@ -109,11 +109,7 @@ record RowExport(Snapshot snapshot, RowSelection selection, List<Row> rows, int 
             Optional<Reservation> reservation = row.reservations().stream()
                     .filter(each -> !each.isUnidentified())
                     .findFirst();
-            json.text(
-                            "job",
-                            row.reading().processes() == null
-                                    ? null
-                                    : Column.RUN.cell(row).text())
+            json.text("job", row.reading().processes() == null ? null : row.programText())
                     .text(
                             "statusReason",
                             availability

@@ -22,6 +22,9 @@ public record EncryptionStatus(
         Optional<String> caNode,
         List<NodeEncryption> nodes,
         List<String> notes) {
+    public static final String SIMULATION =
+            "This is a simulation with temporary keys. To encrypt a real cluster, start CoreLink without --simulate.";
+
     private static final int MAX_STEPS = 5;
 
     public EncryptionStatus {

@@ -88,8 +88,9 @@ public final class LivePush implements AutoCloseable {
      *
      * @param views the newest view
      * @param alerts number of active alerts
+     * @param figures more texts for the dashboard, by the keys of their elements
      */
-    public record Sources(Supplier<ClusterView> views, IntSupplier alerts) {}
+    public record Sources(Supplier<ClusterView> views, IntSupplier alerts, Supplier<Map<String, String>> figures) {}
 
     public void start() {
         thread.start();
@@ -265,6 +266,7 @@ public final class LivePush implements AutoCloseable {
         String attention = Integer.toString(sources.alerts().getAsInt());
         figures.put("attention", attention);
         figures.put("alerts", attention);
+        figures.putAll(sources.figures().get());
         return figures;
     }
 

@@ -38,7 +38,10 @@ public record ClusterTable(
 
     public static ClusterTable of(
             RowSelection selection, Listing listing, TableFormat format, OptionalInt width, Look look) {
-        List<ListedRow> rows = format == TableFormat.NODES ? NodeRows.of(listing.rows()) : listing.rows();
+        List<ListedRow> gpus = width.isPresent() && format != TableFormat.CLASSIC
+                ? listing.rows().stream().map(ListedRow::withJobTitle).toList()
+                : listing.rows();
+        List<ListedRow> rows = format == TableFormat.NODES ? NodeRows.of(gpus) : gpus;
         Set<Column> columns = new HashSet<>(TableColumns.ALWAYS);
         columns.addAll(selection.columns());
         TableLayout layout = width.isPresent()

@@ -76,6 +76,12 @@ public record Listing(Totals totals, List<ListedRow> rows, long total) {
         /** The names of the GPU's programs, without their users. */
         public static final String JOB = "job";
 
+        /** The names and IDs of the GPU's jobs, which a terminal shows in the place of {@link #JOB}. */
+        public static final String JOB_TITLE = "jobTitle";
+
+        /** Present if the GPU's job has no process on it yet. */
+        public static final String STARTING = "starting";
+
         /** Why a GPU without a job isn't free. */
         public static final String REASON = "reason";
 
@@ -88,6 +94,17 @@ public record Listing(Totals totals, List<ListedRow> rows, long total) {
         public ListedRow {
             values = Map.copyOf(values);
             alerts = List.copyOf(alerts);
+        }
+
+        /** The row as a person sees it. */
+        ListedRow withJobTitle() {
+            Map<String, Object> shown = new HashMap<>(values);
+            Optional.ofNullable(text(JOB_TITLE)).ifPresent(title -> shown.put(JOB, title));
+            if (values.containsKey(STARTING)) {
+                shown.remove(RESERVATION);
+                shown.put(GPU_STATUS, GpuStatus.BUSY.word());
+            }
+            return new ListedRow(node, shown, alerts);
         }
 
         /** The text of a column; null if it is unknown. */

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import org.corelink.auth.AccessDecision;
 import org.corelink.node.linux.SocketTable;
 import org.corelink.node.syscall.TcpConnections;
+import org.corelink.shared.Demo;
 import org.corelink.shared.Impure;
 
 /**
@@ -30,6 +31,8 @@ import org.corelink.shared.Impure;
  * <p>Each server on a node takes the first free address from 127.0.0.1 up, always with the same port, and clients find them all in
  * {@code /proc/net/tcp}. A server with a GPU queue moves to 127.0.0.1 when that is free. Any user can take that address, so
  * {@code corelink run} prefers root's queue on any other.
+ *
+ * <p>A demo takes the next port, where commands of earlier releases don't look. Beside another server, its addresses start at 127.0.0.128.
  */
 @Impure
 public final class LocalServer implements Closeable {
@@ -40,6 +43,7 @@ public final class LocalServer implements Closeable {
 
     private static final int QUEUE_ADDRESS = 1;
     private static final String QUEUE_QUESTION = "corelink-has-queue-1";
+    private static final int HIDDEN_DEMO_ADDRESS = 128;
     private static final int LAST_ADDRESS = 254;
     private static final int BACKLOG = 4_096;
     private static final Duration RETRY = Duration.ofSeconds(5);
@@ -47,6 +51,7 @@ public final class LocalServer implements Closeable {
     private final Map<String, LocalCommand> commands;
     private final CommandProtocol protocol;
     private final boolean hasQueue;
+    private final Demo demo;
 
     private final Set<Closeable> open = ConcurrentHashMap.newKeySet();
     private final UserThreads clients = new UserThreads();
@@ -66,7 +71,8 @@ public final class LocalServer implements Closeable {
         AccessDecision decide(String user) throws InterruptedException;
     }
 
-    private LocalServer(Settings settings, List<LocalCommand> all) {
+    private LocalServer(Settings settings, List<LocalCommand> all, Demo demo) {
+        this.demo = demo;
         commands = all.stream().collect(Collectors.toUnmodifiableMap(LocalCommand::name, command -> command));
         protocol = new CommandProtocol(settings, commands);
         hasQueue = all.stream().anyMatch(LocalCommand.Queued.class::isInstance);
@@ -87,14 +93,18 @@ public final class LocalServer implements Closeable {
 
     /** Clients can connect as soon as this returns, unless the port is taken on all addresses. */
     public static LocalServer start(Settings settings, List<LocalCommand> commands) {
-        LocalServer server = new LocalServer(settings, commands);
+        return start(settings, commands, Demo.NONE);
+    }
+
+    public static LocalServer start(Settings settings, List<LocalCommand> commands, Demo demo) {
+        LocalServer server = new LocalServer(settings, commands, demo);
         server.listener.start();
         return server;
     }
 
     private Optional<ServerSocket> bindFirstFree() {
         Optional<ServerSocket> socket = Optional.empty();
-        for (int last = hasQueue ? QUEUE_ADDRESS : QUEUE_ADDRESS + 1;
+        for (int last = demo == Demo.BESIDE ? HIDDEN_DEMO_ADDRESS : hasQueue ? QUEUE_ADDRESS : QUEUE_ADDRESS + 1;
                 last <= LAST_ADDRESS && socket.isEmpty();
                 last++) {
             socket = bind(last);
@@ -109,7 +119,10 @@ public final class LocalServer implements Closeable {
                     ServerSocketChannel.open(StandardProtocolFamily.INET).socket();
             open.add(socket);
             try {
-                socket.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0." + lastByte), PORT), BACKLOG);
+                socket.bind(
+                        new InetSocketAddress(
+                                InetAddress.ofLiteral("127.0.0." + lastByte), demo == Demo.NONE ? PORT : PORT + 1),
+                        BACKLOG);
                 return Optional.of(socket);
             } catch (IOException e) {
                 release(socket);
@@ -124,7 +137,7 @@ public final class LocalServer implements Closeable {
     }
 
     private boolean waitsForQueue(ServerSocket socket) {
-        return hasQueue && socket.getInetAddress().getAddress()[3] != QUEUE_ADDRESS;
+        return hasQueue && demo != Demo.BESIDE && socket.getInetAddress().getAddress()[3] != QUEUE_ADDRESS;
     }
 
     private void listen(Optional<ServerSocket> first) {

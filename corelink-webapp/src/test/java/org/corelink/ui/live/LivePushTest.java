@@ -8,6 +8,7 @@ import static org.corelink.cluster.Views.with;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -30,7 +31,11 @@ class LivePushTest {
     private final Pages pages = new Pages();
     private final BlockingQueue<ClusterView> turns = new LinkedBlockingQueue<>();
     private final LivePush push = new LivePush(
-            "b00t", new LivePush.Sources(newest::get, () -> 3), pages, (change, _) -> turns.add(change.to()), () -> {});
+            "b00t",
+            new LivePush.Sources(newest::get, () -> 3, Map::of),
+            pages,
+            (change, _) -> turns.add(change.to()),
+            () -> {});
 
     /** Open pages: what they are sent, and the failures that still are to come. */
     private static final class Pages implements LiveChannel {
@@ -123,7 +128,7 @@ class LivePushTest {
     void updateHasTheHeartbeatsThatGossipReadsForIt() throws Exception {
         AtomicReference<LivePush> reading = new AtomicReference<>();
         try (LivePush other =
-                new LivePush("b00t", new LivePush.Sources(newest::get, () -> 0), pages, (_, _) -> {}, () -> {
+                new LivePush("b00t", new LivePush.Sources(newest::get, () -> 0, Map::of), pages, (_, _) -> {}, () -> {
                     newest.set(view(newest.get().revision() + 1, node("a", 97)));
                     reading.get().onChange();
                 })) {
@@ -222,7 +227,8 @@ class LivePushTest {
     private LivePush resting() throws InterruptedException {
         pages.open.set(0);
         NoClients listener = new NoClients();
-        LivePush resting = new LivePush("b00t", new LivePush.Sources(newest::get, () -> 0), pages, listener, () -> {});
+        LivePush resting =
+                new LivePush("b00t", new LivePush.Sources(newest::get, () -> 0, Map::of), pages, listener, () -> {});
         resting.start();
         assertThat(listener.skipped.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isNotNull();
         return resting;

@@ -78,7 +78,11 @@ public class AdminNodesPage {
     }
 
     public List<String> getNotes() {
-        return status.notes();
+        // The obstacle says that it's a simulation.
+        return status.notes().stream()
+                .filter(note -> !note.equals(EncryptionStatus.SIMULATION)
+                        || getObstacle().isEmpty())
+                .toList();
     }
 
     /** Why this server can't invite nodes; empty if it can. */

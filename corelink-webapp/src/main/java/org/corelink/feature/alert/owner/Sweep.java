@@ -4,11 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.job.FailureCause;
@@ -125,19 +123,13 @@ record Sweep(List<JobPart> jobs, Set<String> ids) {
         if (failed.stream().allMatch(job -> job.record().failure().isEmpty())) {
             return "";
         }
-        return failed.stream()
-                .collect(Collectors.groupingBy(
-                        job -> job.record()
+        return "Causes: "
+                + JobFindings.countCauses(failed.stream()
+                        .map(job -> job.record()
                                 .failure()
                                 .map(FailureCause::describe)
-                                .orElse("other"),
-                        TreeMap::new,
-                        Collectors.counting()))
-                .entrySet()
-                .stream()
-                .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
-                .map(cause -> cause.getValue() + " " + cause.getKey())
-                .collect(Collectors.joining(", ", "Causes: ", ".\n"));
+                                .orElse("other")))
+                + ".\n";
     }
 
     private static String line(JobPart job) {

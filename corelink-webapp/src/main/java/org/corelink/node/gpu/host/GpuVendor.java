@@ -152,6 +152,15 @@ public enum GpuVendor {
                 new ProcessClassifier(new LinkComparison(new PlausibleReadings(all)), LinuxProcess.PROC, rules));
     }
 
+    /** Whether the PCI bus is known to have no GPU of any vendor, and no driver offers one in another way, as on a Jetson or in WSL. */
+    public static boolean isAbsent() {
+        return Arrays.stream(values())
+                        .allMatch(vendor -> vendor.count(SysfsPcie.PCI_DEVICES).orElse(1) == 0)
+                && Stream.of("/dev/nvidiactl", "/dev/nvgpu", "/dev/dxg")
+                        .map(Path::of)
+                        .noneMatch(Files::exists);
+    }
+
     /** Models of the GPUs of this host if it has none of NVIDIA. They need no driver package. */
     public static List<String> others() {
         return NVIDIA.count(SysfsPcie.PCI_DEVICES).orElse(0) > 0

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.WireText;
+import org.corelink.node.JobTitle;
 import org.corelink.node.NodeState;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.linux.RunningProcess;
@@ -46,6 +47,7 @@ public record ProcessLine(
         @Nullable Evidence evidence) {
     static ProcessLine of(GpuProcess process, NodeState state) {
         Integer memory = process.memoryMiB();
+        String name = WireText.program(or(state.jobName(process)));
         return new ProcessLine(
                 Long.toString(process.pid()),
                 process.isJob() ? inWords(process.type()) : EnumWords.of(process.kind()),
@@ -53,7 +55,9 @@ public record ProcessLine(
                 memory == null ? Cell.UNKNOWN.text() : Quantity.gib(memory) + " GB",
                 or(process.owner().user()),
                 state.runningSeconds(process),
-                WireText.program(or(state.title(process))),
+                JobTitle.of(state, process.pid())
+                        .map(title -> title.withId(name))
+                        .orElse(name),
                 or(process.owner().command()),
                 or(process.owner().container()),
                 process.owner().running(),

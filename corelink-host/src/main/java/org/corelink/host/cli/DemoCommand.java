@@ -1,0 +1,27 @@
+package org.corelink.host.cli;
+
+import java.util.Set;
+import picocli.CommandLine.Command;
+
+/** {@code corelink demo}. The script {@code lib/demo} does the work; this class has its help. */
+@Command(
+        description =
+                "It needs no root and no GPU, stays on this machine, and deletes its data after Ctrl-C. Real commands"
+                        + " run on its pretend GPUs.",
+        footer = "corelink demo")
+final class DemoCommand extends HostCommand {
+    /** Makes {@code serve} the demo's server, which reads no system settings. */
+    static final String SERVER_OPTION = "--for-demo";
+
+    @Override
+    Set<String> refusedOptions() {
+        return Set.of("--hostname", "--domain", "--node-names", "--data", "--verbose");
+    }
+
+    @Override
+    ExitCode run(CommandContext context) {
+        context.terminal()
+                .printError("demo takes no arguments: " + context.host().command() + " demo");
+        return ExitCode.USAGE;
+    }
+}

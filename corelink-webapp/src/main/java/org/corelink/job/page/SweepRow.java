@@ -1,0 +1,171 @@
+package org.corelink.job.page;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.corelink.cluster.Quantity;
+import org.corelink.job.FailureCause;
+import org.corelink.job.JobFindings;
+import org.corelink.job.JobState;
+import org.corelink.job.cluster.JobPart;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.Sweeps;
+import org.corelink.job.list.JobEntry;
+import org.corelink.shared.text.ShellWord;
+
+/**
+ * The jobs that a user has submitted together, as one row of the Jobs tab.
+ *
+ * @param jobs oldest first
+ */
+public record SweepRow(List<JobEntry> jobs) {
+    /** Two jobs are easier to read than their summary. */
+    private static final int MIN_JOBS = 3;
+
+    /** A command line takes arguments of 16 KiB. */
+    private static final int IDS_PER_ARGUMENT = 100;
+
+    private static final List<JobTab> PROGRESS = List.of(
+            JobTab.SUCCEEDED,
+            JobTab.FAILED,
+            JobTab.STOPPED,
+            JobTab.ENDED,
+            JobTab.RUNNING,
+            JobTab.STALLED,
+            JobTab.QUEUED);
+
+    /** The sweep of each job that has one, by the ID of its row. */
+    static Map<String, SweepRow> find(List<JobEntry> entries) {
+        Map<String, JobEntry> byId = new HashMap<>();
+        List<JobPart> parts = new ArrayList<>();
+        for (JobEntry entry : entries) {
+            if (entry.status() != null) {
+                byId.put(entry.id(), entry);
+                parts.add(entry.status().job().parts().getFirst());
+            }
+        }
+        Map<String, SweepRow> sweeps = new HashMap<>();
+        Sweeps.find(parts, part -> part.record().labels().user()).stream()
+                .filter(jobs -> jobs.size() >= MIN_JOBS)
+                .map(jobs -> new SweepRow(jobs.stream()
+                        .map(part -> Objects.requireNonNull(byId.get(part.id())))
+                        .toList()))
+                .forEach(sweep -> sweep.jobs.forEach(job -> sweeps.put(job.id(), sweep)));
+        return sweeps;
+    }
+
+    public String id() {
+        return jobs.getFirst().id();
+    }
+
+    public String link() {
+        return "jobs?sweep=" + URLEncoder.encode(id(), StandardCharsets.UTF_8);
+    }
+
+    /** The beginning that the names share, as in {@code lr-*}, or else the first name. */
+    public String name() {
+        String first = jobs.getFirst().name();
+        String shared =
+                jobs.stream().map(JobEntry::name).reduce(SweepRow::sharedStart).orElseThrow();
+        if (jobs.stream().allMatch(job -> job.name().equals(first))) {
+            return first;
+        }
+        return shared.length() > 1 ? shared + "*" : first + ", …";
+    }
+
+    private static String sharedStart(String one, String other) {
+        int[] points = one.codePoints().toArray();
+        int length = Arrays.mismatch(points, other.codePoints().toArray());
+        return length < 0 ? one : new String(points, 0, length);
+    }
+
+    /** The key of the state that matters most. */
+    public String state() {
+        return Stream.of(JobTab.STALLED, JobTab.RUNNING, JobTab.QUEUED, JobTab.FAILED, JobTab.ENDED, JobTab.STOPPED)
+                .filter(tab -> tab.count(jobs) > 0)
+                .findFirst()
+                .orElse(JobTab.SUCCEEDED)
+                .key();
+    }
+
+    /** A part of the progress bar. Its start and its width are in jobs. */
+    public record Segment(String key, int start, int count) {}
+
+    public List<Segment> segments() {
+        List<Segment> segments = new ArrayList<>();
+        int start = 0;
+        for (JobTab tab : PROGRESS) {
+            int count = tab.count(jobs);
+            if (count > 0) {
+                segments.add(new Segment(tab.key(), start, count));
+            }
+            start += count;
+        }
+        return segments;
+    }
+
+    /** {@code "40 succeeded · 6 failed · 4 running · 10 queued"}. */
+    public String counts() {
+        return segments().stream()
+                .map(each -> Quantity.count(each.count) + " " + each.key)
+                .collect(Collectors.joining(" · "));
+    }
+
+    /** {@code "7 out of GPU memory, 2 exit code 1"}; empty without failures. */
+    public String causes() {
+        return JobFindings.countCauses(statuses().filter(JobStatus::hasFailed).map(SweepRow::cause));
+    }
+
+    private static String cause(JobStatus status) {
+        return status.failureCause()
+                .map(FailureCause::describe)
+                .or(() -> status.hiddenCrash().map(JobFindings.Crash::describe))
+                .orElseGet(status::resultText);
+    }
+
+    private Stream<JobStatus> statuses() {
+        return jobs.stream().map(job -> Objects.requireNonNull(job.status()));
+    }
+
+    /** {@code "ws1,ws2"} or {@code "8 nodes"}. */
+    public String nodes() {
+        List<String> hosts = jobs.stream()
+                .flatMap(job -> job.places().stream())
+                .map(JobEntry.Place::host)
+                .distinct()
+                .sorted()
+                .toList();
+        return hosts.size() <= 2 ? String.join(",", hosts) : hosts.size() + " nodes";
+    }
+
+    /** The GPUs that it has now. */
+    public int gpus() {
+        return statuses()
+                .filter(status -> !status.state().isOver())
+                .mapToInt(status -> status.job().gpus().size())
+                .sum();
+    }
+
+    List<JobStatus> queued() {
+        return statuses().filter(status -> status.state() == JobState.QUEUED).toList();
+    }
+
+    /** The command that stops these jobs from any node; empty without jobs. */
+    static String killCommand(List<JobStatus> jobs) {
+        return jobs.isEmpty()
+                ? ""
+                : jobs.stream()
+                        .map(status -> status.job().shortId())
+                        .gather(Gatherers.windowFixed(IDS_PER_ARGUMENT))
+                        .map(ids -> ShellWord.of(String.join(",", ids)))
+                        .collect(Collectors.joining(" ", "corelink kill ", ""));
+    }
+}
