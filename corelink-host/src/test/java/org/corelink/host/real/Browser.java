@@ -70,6 +70,11 @@ public final class Browser implements AutoCloseable {
         await(() -> send("POST", element(selector) + "/click", Map.of()));
     }
 
+    /** Waits for a question of the page, and agrees. */
+    public void acceptDialog() {
+        await(() -> send("POST", session + "/alert/accept", Map.of()));
+    }
+
     /** Waits for a field, and types into it. */
     public void type(String selector, String text) {
         await(() -> send("POST", element(selector) + "/value", Map.of("text", text)));

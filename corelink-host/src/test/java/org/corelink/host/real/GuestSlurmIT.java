@@ -38,7 +38,7 @@ class GuestSlurmIT {
                             .collect(Collectors.joining()));
             host.run("chmod 755 /usr/local/bin/show; systemd-tmpfiles --create gpus.conf; systemctl enable munge"
                     + " slurmctld slurmd");
-            Slurm slurm = Slurm.startInstalled(host, true, "MessageTimeout=60", "BatchStartTimeout=120");
+            Slurm slurm = Slurm.startInstalled(host, true, "MessageTimeout=60", "BatchStartTimeout=40");
             slurm.sbatch("ben", "--no-requeue --gres=gpu:2 --wrap 'sleep 3000'");
 
             assertThat(host.runAs(
@@ -58,8 +58,8 @@ class GuestSlurmIT {
                             .isEqualTo("visible 0,1 devices 2 3"));
             assertThat(host.runAs("anna", "corelink jobs --long " + running)).contains("gpu1:2,3");
 
-            // Slurm saves its state every few seconds.
-            host.run("sleep 10; sync");
+            // After a boot, Slurm only misses the jobs that are older than BatchStartTimeout and 10 seconds.
+            host.run("sleep 45; sync");
             guest.cutPower();
             guest.powerOn();
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Follows "Set up one workstation" in the manual on a fresh host, as a user without sudo. The package stands in for the clone's build, which
- * {@code FreshHostBuildIT} covers.
+ * {@code FreshHostBuildIT} covers. {@code DemoIT} has the demo.
  */
 @RealPrograms("systemd")
 class QuickstartIT {
@@ -24,7 +24,7 @@ class QuickstartIT {
     private static final Pattern LINK = Pattern.compile(":8443/login#[0-9a-f]+");
 
     @Test
-    void startSignInLookAroundAndRunAJob(@TempDir Path directory) throws IOException {
+    void startSignInAndRunAJob(@TempDir Path directory) throws IOException {
         try (RealLan lan = new RealLan(directory);
                 Browser browser = new Browser()) {
             RealHost ws1 = lan.boot("ws1");
@@ -45,18 +45,6 @@ class QuickstartIT {
                 browser.click("#use-link button");
                 browser.awaitText("main", "H100", "ben");
                 browser.screenshot("quickstart-dashboard");
-                stop(ws1, terminal);
-            }
-
-            try (SshSession terminal = ws1.sshWithTerminal(USER)) {
-                terminal.type(command("## Look around"));
-                await(() -> assertThat(terminal.output()).contains(READY));
-                browser.open(ws1, ":8443/?q=free");
-                browser.awaitText("main", "sim-0");
-                browser.open(ws1, ":8443/jobs");
-                browser.awaitText("main tbody", "stalled", "failed");
-                browser.screenshot("quickstart-jobs");
-
                 assertThat(ws1.runAs(USER, command("## Run a job") + " 2>/dev/null"))
                         .isIn("1", "2", "3");
                 stop(ws1, terminal);

@@ -49,13 +49,14 @@ class SlurmSweepIT {
             raise ValueError("loss is NaN")
         """;
 
-    /** A test host can't reboot. So it loses its network and all its processes at once, and slurmd reports a boot. */
+    /** A test host can't reboot. So it loses its network and all its processes at once, and slurmd reports a boot. Slurm only
+     * misses jobs that started 20 seconds before that. */
     private static final String REBOOT = """
         ip link set eth0 down
         systemctl kill --signal=STOP corelink slurmd
         pkill -KILL slurmstepd; pkill -KILL -u anna,ben
         systemctl kill --signal=KILL corelink slurmd; systemctl stop corelink slurmd
-        sleep 10
+        sleep 25
         echo SLURMD_OPTIONS=-b >/etc/default/slurmd
         ip link set eth0 up
         systemctl start slurmd corelink

@@ -47,6 +47,12 @@ class EarlierJobsTest {
         assertThat(watch.ended())
                 .filteredOn(run -> run.job().program().equals("sweep.py"))
                 .singleElement()
-                .matches(run -> run.failure().isPresent());
+                .matches(run -> run.failure().isPresent() && run.failureCause().isPresent());
+        assertThat(watch.all())
+                .allMatch(run -> run.job().shortId().matches("sim-00[1247]/[0-9]+") && !run.isResultUnknown());
+        assertThat(watch.ended())
+                .hasSizeGreaterThan(50)
+                .allMatch(run -> run.job().summary().peakGpuMemoryMiB() != null);
+        assertThat(KillCommands.commands(stalled.job())).isEmpty();
     }
 }

@@ -1,0 +1,259 @@
+package org.corelink.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.testing.Eventually.eventually;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.corelink.host.real.Browser;
+import org.corelink.host.release.Shell;
+import org.corelink.testing.NeedsBrowser;
+import org.corelink.testing.NeedsRoot;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The README's demo and terminal examples, typed by an ordinary user on a machine without a GPU. The built application stands in for a clone. */
+@NeedsRoot
+@NeedsBrowser
+class DemoIT {
+    private static final Path SOURCES = Path.of(System.getProperty("corelink.sources"));
+    private static final Pattern LINK = Pattern.compile("(https://localhost:([0-9]+)/)login#[0-9a-f]+");
+    private static final String USER = AdministratorAccount.NAME;
+    private static final int CTRL_C = 3;
+
+    @TempDir
+    private static Path clone;
+
+    private static AdministratorAccount user;
+
+    private final List<Process> terminals = new ArrayList<>();
+
+    @BeforeAll
+    static void createClone() throws Exception {
+        user = AdministratorAccount.create();
+        Shell.run("sh", "-ec", """
+            cd "$0"
+            cp -a "$1" image
+            mkdir src home tmp
+            cp -a "$2/src/demo" src
+            printf '#!/bin/sh\\nCORELINK_COMMAND=./corelink exec %s/image/bin/corelink "$@"\\n' "$PWD" >corelink
+            chmod 755 . corelink
+            chown "$3" home tmp
+            """, clone.toString(), AssembledImage.FOLDER.toString(), SOURCES.toString(), USER);
+    }
+
+    @AfterAll
+    static void removeUser() {
+        user.close();
+    }
+
+    @AfterEach
+    void stopAll() throws Exception {
+        for (Process terminal : terminals.reversed()) {
+            interrupt(terminal);
+        }
+    }
+
+    private static void interrupt(Process terminal) throws Exception {
+        if (terminal.isAlive()) {
+            terminal.getOutputStream().write(CTRL_C);
+            terminal.getOutputStream().flush();
+            assertThat(terminal.waitFor(1, TimeUnit.MINUTES))
+                    .as("the end after Ctrl-C")
+                    .isTrue();
+        }
+    }
+
+    private static List<String> asUser(String... command) {
+        return Stream.concat(
+                        Stream.of(
+                                "setpriv",
+                                "--reuid",
+                                USER,
+                                "--regid",
+                                USER,
+                                "--init-groups",
+                                "env",
+                                "-i",
+                                "--default-signal",
+                                "-C",
+                                clone.toString(),
+                                "PATH=/usr/bin:/bin",
+                                "LANG=C.UTF-8",
+                                "SHELL=/bin/bash",
+                                "COLUMNS=160",
+                                "HOME=" + clone.resolve("home"),
+                                "TMPDIR=" + clone.resolve("tmp")),
+                        Stream.of(command))
+                .toList();
+    }
+
+    private static String piped(String line) throws Exception {
+        String output = Shell.run(asUser("bash", "-c", line)).strip();
+        assertThat(output.lines().toList().getLast())
+                .as("the exit code after: %s", output)
+                .isEqualTo("0");
+        return output.substring(0, output.length() - 1).strip();
+    }
+
+    /** Types a line into a new terminal, and returns the file with its output. */
+    private Path type(String line) throws IOException {
+        Path output = Files.createTempFile(clone, "terminal", ".txt");
+        terminals.add(new ProcessBuilder(asUser("script", "-qec", line, "/dev/null"))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start());
+        return output;
+    }
+
+    /** Answers a question with yes. */
+    private String typeAndWait(String line) throws Exception {
+        Path output = type(line);
+        Process terminal = terminals.getLast();
+        eventually(
+                () -> assertThat(!terminal.isAlive() || Files.readString(output).contains("[y/N]"))
+                        .isTrue());
+        if (terminal.isAlive()) {
+            terminal.getOutputStream().write("y\n".getBytes(StandardCharsets.US_ASCII));
+            terminal.getOutputStream().flush();
+        }
+        assertThat(terminal.waitFor())
+                .as("%s: %s", line, Files.readString(output))
+                .isZero();
+        return Files.readString(output);
+    }
+
+    private String startInTerminal(String line) throws IOException {
+        Path output = type(line);
+        eventually(() -> assertThat(Files.readString(output)).contains("Press Ctrl-C"));
+        return Files.readString(output);
+    }
+
+    private static List<String> suggestions(String welcome) {
+        return welcome.lines().filter(line -> line.startsWith("  ./corelink ")).toList();
+    }
+
+    private static MatchResult link(String welcome) {
+        return LINK.matcher(welcome).results().findFirst().orElseThrow();
+    }
+
+    @Test
+    void readmeWorksAsTypedAndTheFailedJobIsFoundInTheBrowser() throws Exception {
+        List<String> readme = Files.readAllLines(SOURCES.resolve("README.md"));
+        assertThat(readme).contains("    ./corelink demo");
+        String welcome = startInTerminal("./corelink demo");
+        Process demo = terminals.getLast();
+        eventually(() ->
+                assertThat(piped("./corelink jobs -q mine failed").lines()).contains("demo/2", "demo/3"));
+
+        StringBuilder shown = new StringBuilder();
+        for (String line :
+                readme.stream().filter(each -> each.startsWith("    $ ")).toList()) {
+            shown.append(typeAndWait(line.substring("    $ ".length())));
+        }
+        assertThat(shown)
+                .contains("Pretend GPU", "demo/21", "demo/23", "(out of GPU", "ValueError: loss is NaN", "demo/24");
+        assertThat(suggestions(welcome)).hasSize(3).noneMatch(line -> line.contains("--port"));
+        for (String line : suggestions(welcome)) {
+            assertThat(typeAndWait(line)).isNotBlank();
+        }
+        assertThat(typeAndWait("./corelink")).containsPattern("Jobs +[0-9]+ running · [0-9]+ queued · [0-9]+ failed");
+        assertThat(typeAndWait("./corelink logs")).contains("demo/2 ", "./corelink logs ID");
+        assertThat(typeAndWait("./corelink nodes demo")).containsPattern("lr-\\S+ \\(demo/[0-9]+\\)");
+        assertThat(piped("./corelink nodes demo")).contains("train.py").doesNotContain("lr-");
+        assertThat(piped("./corelink reserve --node sim-007 --for 1h"))
+                .contains("simulated")
+                .doesNotContain("ssh");
+        assertThat(piped("ss -Hltn").lines()).allMatch(line -> line.contains("127."));
+
+        findFailureAndCancel(link(welcome));
+
+        interrupt(demo);
+        assertThat(demo.exitValue()).isZero();
+        assertThat(clone.resolve("tmp")).isEmptyDirectory();
+        eventually(() -> assertThat(
+                        Shell.run("pgrep", "-a", "-r", "R,S,D", "-u", USER).strip())
+                .isEqualTo("1"));
+    }
+
+    private static void findFailureAndCancel(MatchResult link) throws Exception {
+        try (Browser browser = new Browser()) {
+            browser.open(link.group());
+            browser.click("#use-link button");
+            browser.awaitText("#strip", "running", "queued", "failed");
+            browser.click(".job-counts");
+            browser.awaitText("tr.sweep", "lr-*", "succeeded", "ValueError", "out of GPU memory");
+            browser.awaitText("tr.job-stalled", "pretrain.py", "sim-00");
+            assertThat(browser.texts("tr.sweep")).hasSize(1);
+            List<Integer> counts =
+                    browser.texts("#tabs small").stream().map(Integer::valueOf).toList();
+            assertThat(counts.stream().skip(1).mapToInt(Integer::intValue).sum())
+                    .isEqualTo(counts.getFirst());
+            assertThat(browser.texts("#tabs")).noneMatch(text -> text.contains("unknown"));
+            assertThat(browser.texts("tbody tr:has(a[tabindex='0'])")).hasSize(1);
+            browser.screenshot("demo-jobs");
+
+            browser.click("tr.sweep .causes");
+            browser.click("tr.job-failed .job-link[data-row$='-2']");
+            browser.awaitText(".problems", "ValueError (exit code 1)");
+            browser.awaitText(
+                    "#log-end",
+                    "Traceback",
+                    "ValueError: loss is NaN",
+                    "corelink logs demo/2",
+                    "corelink rerun demo/2");
+            assertThat(browser.texts("main"))
+                    .noneMatch(text -> text.contains("Likely cause") || text.contains("Worker exits"));
+            browser.screenshot("demo-failed-job");
+
+            browser.open(link.group(1) + "jobs?state=queued");
+            browser.click("tr:has([data-row$='-20']) .cancel-job");
+            browser.awaitText("#cancel-result", "Cancelled lr-3e-4-batch-32 (demo/20).");
+            assertThat(browser.texts("#tabs [aria-current=page]"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("Queued");
+            browser.open(link.group(1) + "jobs");
+            browser.click("tr.sweep .cancel-job");
+            browser.acceptDialog();
+            browser.awaitText("#cancel-result", "queued jobs of " + USER);
+            assertThat(piped("./corelink jobs -q mine queued 2>/dev/null")).isEmpty();
+            assertThat(piped("./corelink jobs -q mine running")).isNotEmpty();
+        }
+    }
+
+    @Test
+    void realServerKeepsItsCommandsBesideTheDemoAndWhileItIsStopped() throws Exception {
+        startInTerminal("./corelink serve --port 0 --interface lo --hostname real");
+        Process real = terminals.getLast();
+        String welcome = startInTerminal("./corelink demo");
+        String port = " --port " + link(welcome).group(2);
+
+        eventually(() -> assertThat(piped("./corelink nodes --names 2>&1")).isEqualTo("real"));
+        assertThat(piped("./corelink run -- true 2>&1; echo $?"))
+                .contains("doesn't see any GPUs on real", "corelink demo")
+                .endsWith("6");
+        assertThat(suggestions(welcome)).hasSize(3).allMatch(line -> line.contains(port));
+        for (String line : suggestions(welcome)) {
+            assertThat(typeAndWait(line)).isNotBlank();
+        }
+
+        interrupt(real);
+        assertThat(piped("./corelink wait mine 2>&1; echo $?"))
+                .contains("isn't running")
+                .endsWith("4");
+        assertThat(piped("./corelink run" + port + " -- printenv CORELINK_JOB_ID 2>/dev/null"))
+                .startsWith("demo/");
+    }
+}

@@ -1,0 +1,111 @@
+package org.corelink.job.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.KnownNodes.Moment;
+import org.corelink.cluster.Views;
+import org.corelink.gossip.NodeId;
+import org.corelink.job.Exit;
+import org.corelink.job.FailureCause;
+import org.corelink.job.JobFindings;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobLabels.Starter;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
+import org.corelink.job.JobSummary;
+import org.corelink.job.NodeJobs;
+import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobPeriod;
+import org.corelink.node.usage.ExitReason;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+class SweepRowTest {
+    private static final Instant NOW = Instant.parse("2026-12-21T12:00:00Z");
+    private static final NodeId NODE = new NodeId("ws1");
+
+    private final NodeJobs records = new NodeJobs();
+    private long number;
+
+    private void add(String user, String name, @Nullable JobResult result, JobFindings findings) {
+        Instant submitted = NOW.minusSeconds(600 - ++number);
+        records.put(new JobRecord(
+                number,
+                JobLabels.of(Starter.DETACHED, user, name, "", 1),
+                submitted,
+                result == null ? null : submitted,
+                List.of(),
+                JobRecord.Processes.NONE,
+                result,
+                JobSummary.UNKNOWN,
+                null,
+                findings));
+    }
+
+    private void addQueued(String user, String... names) {
+        Stream.of(names).forEach(name -> add(user, name, null, JobFindings.NONE));
+    }
+
+    private static JobResult exit(int code) {
+        return JobResult.of(Exit.of(OptionalInt.of(code << Byte.SIZE), "", false, 0), NOW, NOW);
+    }
+
+    private List<SweepRow> sweeps() {
+        JobTracker tracker = new JobTracker();
+        ClusterView view = Views.view(1, Views.node("ws1", 50));
+        tracker.replicas().useOwn(NODE, "ws1", records);
+        var _ = tracker.look(view, new Moment(NOW, 0));
+        return SweepRow.find(JobList.of(tracker, JobPeriod.HOUR, view, NOW).entries()).values().stream()
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void onlyKnownSuccessesSucceedAndEachJobCountsOnce() {
+        JobFindings noMemory = JobFindings.NONE.with(new FailureCause(FailureCause.Kind.GPU_OUT_OF_MEMORY, ""));
+        addQueued("anna", "lr-0");
+        add("anna", "lr-1", exit(0), JobFindings.NONE);
+        add("anna", "lr-2", exit(0), JobFindings.NONE.with(new JobFindings.Crash("train.py", new ExitReason.Code(3))));
+        add("anna", "lr-3", exit(2), JobFindings.NONE);
+        add("anna", "lr-4", exit(1), noMemory);
+        add("anna", "lr-5", exit(1), noMemory);
+        add("anna", "lr-6", JobResult.unknown(NOW, NOW), JobFindings.NONE);
+        add("anna", "lr-7", exit(0).because(JobResult.Cause.KILLED, JobState.STOPPED), JobFindings.NONE);
+        addQueued("ben", "one", "two");
+
+        SweepRow sweep = sweeps().getFirst();
+
+        assertThat(sweeps()).hasSize(1);
+        assertThat(sweep.name()).isEqualTo("lr-*");
+        assertThat(sweep.state()).isEqualTo("queued");
+        assertThat(sweep.counts()).isEqualTo("1 succeeded · 4 failed · 1 stopped · 1 ended · 1 queued");
+        assertThat(sweep.causes()).isEqualTo("2 out of GPU memory, 1 exit code 2, 1 train.py exited with 3");
+        assertThat(SweepRow.killCommand(sweep.queued())).isEqualTo("corelink kill ws1/1");
+    }
+
+    @Test
+    void nameIsWhatItsJobsShare() {
+        addQueued("anna", "train.py", "train.py", "train.py");
+        addQueued("ben", "alpha", "beta", "gamma");
+        addQueued("chen", "go-🙂", "go-🙃", "go-🙂");
+
+        assertThat(sweeps()).extracting(SweepRow::name).containsExactlyInAnyOrder("train.py", "alpha, …", "go-*");
+    }
+
+    @Test
+    void commandForAFullQueueFitsACommandLine() {
+        addQueued("anna", Collections.nCopies(2_000, "job").toArray(String[]::new));
+
+        assertThat(SweepRow.killCommand(sweeps().getFirst().queued()).split(" ", -1))
+                .hasSize(22)
+                .allMatch(word -> word.length() < 16_384);
+    }
+}
