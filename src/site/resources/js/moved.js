@@ -54,6 +54,7 @@
     'install.html#By_get-corelink.sh': 'install.html#Install_without_root',
     'install.html#By_hand': 'install.html#Install_from_an_archive',
     'install.html#Container': 'containers.html#Start_a_container',
+    'quickstart.html#Look_around': 'quickstart.html#Try_the_demo',
     'install.html#From_a_clone': 'quickstart.html#Start_CoreLink',
     'install.html#Go_back': 'upgrade.html#Downgrade',
     'install.html#Image': 'containers.html#Run_the_image',

@@ -27,7 +27,7 @@ final class Line {
         cluster.simulation cluster.health cluster cluster.fit cluster.search cluster.history cluster.history.metric
         auth.pam auth.access auth
         ui.terminal ui.table ui.live ui.context ui.page ui.page.node ui.page.dashboard ui.api ui.manager ui
-        job job.local job.cluster job.load job.queue job.reservation job.run job.kill job.list job.page job.command job.feature
+        job job.local job.cluster job.load job.queue job.slurm job.reservation job.run job.kill job.list job.page job.command job.feature
         feature.usage.hours feature.usage.report feature.usage
         feature.alert.rule feature.alert.notify feature.alert.owner feature.alert.report feature.alert
         feature.admin feature.admin.nodes feature.admin.users feature

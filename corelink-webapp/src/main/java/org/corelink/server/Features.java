@@ -150,7 +150,9 @@ record Features(List<Feature> all) {
     }
 
     private static AlertService alertService(Console console, ServerConfig config) {
-        String node = console.get(ConsoleFacts.class).node();
+        String node = config.simulation().isDemo()
+                ? "localhost"
+                : console.get(ConsoleFacts.class).node();
         BrowserAccess access = config.settings().access();
         return AlertService.start(
                 new AlertService.Options(

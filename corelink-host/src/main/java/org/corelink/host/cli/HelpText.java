@@ -25,13 +25,12 @@ final class HelpText {
     private static final int CONTAINER_WIDTH = 24;
 
     private static final List<String> EVERYDAY = List.of(
-            "nodes", "run", "jobs", "logs", "wait", "kill", "rerun", "top", "reserve", "release", "demo", "serve",
-            "login");
+            "nodes", "run", "jobs", "logs", "wait", "kill", "rerun", "status", "reserve", "demo", "serve", "login");
 
     private static final List<String> EXAMPLES = List.of(
             "corelink nodes --search '2 free gpus with 40gb'",
             "corelink run -d -n 2 -- python train.py",
-            "corelink jobs failed");
+            "corelink serve --port 8443");
 
     private final String program;
     private final List<String> lines = new ArrayList<>();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.corelink.auth.LoginLinkMode;
+import org.corelink.cluster.simulation.Demo;
 import org.corelink.cluster.simulation.SimulatedLab;
 import org.corelink.feature.admin.nodes.ClusterCa;
 import org.corelink.feature.admin.nodes.Installation;
@@ -29,7 +30,6 @@ import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.server.config.ServerConfig;
 import org.corelink.server.gossip.StoredMode;
 import org.corelink.server.process.ServerLog;
-import org.corelink.shared.Demo;
 import org.corelink.shared.Impure;
 import org.corelink.shared.StartException;
 import org.corelink.shared.text.ShellWord;
@@ -158,10 +158,8 @@ final class ServeCommand extends HostCommand {
                 String path = config.settings().access().path().text();
                 container.get().announce(new ImageServer(server.port(), path, config.data(), ca));
             }
-            if (demo != Demo.NONE) {
-                terminal.print("demo port " + server.port());
-            } else if (simulated == 0 && GpuVendor.isAbsent()) {
-                terminal.printProgress("This node has no NVIDIA or AMD GPU. To try CoreLink with pretend ones, run: "
+            if (simulated == 0 && isOutputTerminal() && GpuVendor.isAbsent()) {
+                terminal.print("This node has no NVIDIA or AMD GPU. To try CoreLink with pretend ones, run: "
                         + host.command() + " demo");
             }
             printSignIn(context, server.port());

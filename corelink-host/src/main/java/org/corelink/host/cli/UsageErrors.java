@@ -35,7 +35,11 @@ final class UsageErrors {
             return "Unknown command '" + word.get() + "'." + suggestCommand(word.get(), program);
         }
         return option.map(unknown -> "Unknown option '" + unknown + "'." + suggestCommand(name(unknown), program))
-                .orElse("Missing command, such as status, nodes or serve.");
+                .orElseGet(() -> "Missing command, such as status, nodes or serve."
+                        + (arguments.size() == 1
+                                        && habit(name(arguments.getFirst())).isPresent()
+                                ? suggestCommand(name(arguments.getFirst()), program)
+                                : ""));
     }
 
     private static String suggestCommand(String word, String program) {

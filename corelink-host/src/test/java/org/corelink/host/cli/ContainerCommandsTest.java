@@ -229,7 +229,7 @@ class ContainerCommandsTest {
     void refusalOfDockerIsToldInItsOwnWords() {
         runner.fail("docker run", "docker: Error response from daemon: could not select device driver");
         assertThat(run("--start")).isEqualTo(ExitCode.FAILED);
-        assertThat(terminal.allProblems()).contains("could not select device driver", "corelink check");
+        assertThat(terminal.allProblems()).contains("could not select device driver", "corelink container check");
     }
 
     @Test

@@ -19,7 +19,18 @@ import picocli.CommandLine.ParameterException;
 class DeclaredOptionsTest {
     /** Each type has one of them as a value. */
     private static final List<String> TEXTS = List.of(
-            "no", "30", "1.2", "2GB", "0.30EUR", "mixed", "rack=r3", "10.1.2.3", "yes", "blender=desktop", "fifo");
+            "no",
+            "30",
+            "1.2",
+            "2GB",
+            "0.30EUR",
+            "mixed",
+            "rack=r3",
+            "10.1.2.3",
+            "yes",
+            "blender=desktop",
+            "fifo",
+            "slurm");
 
     /** A certificate is refused without its key. */
     private static final List<String> BOTH_FILES = List.of("--certificate=site.crt", "--private-key=site.key");

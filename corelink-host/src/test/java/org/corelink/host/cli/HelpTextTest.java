@@ -35,8 +35,17 @@ class HelpTextTest {
         List<String> lines = printed(line);
         assertThat(lines).hasSizeLessThan(24).allMatch(each -> each.length() <= 80);
         assertThat(String.join("\n", lines))
-                .contains("Usage: ./corelink COMMAND", "\n  status ", "\n  run ", "\n  ./corelink serve ", "help all")
-                .doesNotContain("rotate-keys");
+                .contains(
+                        "Usage: ./corelink COMMAND",
+                        "\n  status ",
+                        "\n  run ",
+                        "\n  logs ",
+                        "\n  kill ",
+                        "\n  wait ",
+                        "run -d",
+                        "\n  ./corelink serve ",
+                        "help all")
+                .doesNotContain("rotate-keys", "Docker");
         assertExamplesParse(lines);
     }
 
@@ -46,8 +55,10 @@ class HelpTextTest {
         List<String> lines = printed(line);
         assertThat(lines).allMatch(each -> each.length() <= 80);
         assertThat(Subcommand.values())
-                .allSatisfy(
-                        command -> assertThat(lines).anyMatch(each -> each.startsWith("  " + command.verb() + " ")));
+                .allSatisfy(command -> assertThat(lines)
+                        .anyMatch(each ->
+                                each.startsWith((command.group() == Subcommand.Group.CONTAINER ? "  container " : "  ")
+                                        + command.verb() + " ")));
         assertThat(String.join("\n", lines))
                 .contains("Docker container", "--data DIR", "Exit codes", "/etc/corelink.conf");
     }

@@ -109,7 +109,7 @@ class DockerTest {
         assertThatThrownBy(docker::state)
                 .isInstanceOf(DockerException.class)
                 .hasMessageContaining("Cannot connect")
-                .hasMessageContaining("corelink check");
+                .hasMessageContaining("corelink container check");
     }
 
     @Test

@@ -3,7 +3,6 @@ package org.corelink.cluster.simulation;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.corelink.shared.Demo;
 
 /**
  * Which simulated nodes run. A node's number decides its hardware, jobs and faults, and about half of all numbers have a fault. A healthy

@@ -137,6 +137,11 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
             throw new CommandException(
                     CommandException.FAILED, id + " is another user's job. Only its owner can rerun it, without sudo.");
         }
+        // The accounting database doesn't say whether a job was CoreLink's, but its submitter has a link to its file.
+        if (stored == null && job.isInSlurm() && record.isOver()) {
+            fromJobFile(job, JobLookup.noJobFile(job), false, steps);
+            return;
+        }
         if (stored == null || (command == null && !job.isInSlurm())) {
             throw new CommandException(
                     CommandException.FAILED,

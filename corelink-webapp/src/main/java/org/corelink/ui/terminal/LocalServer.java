@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.corelink.auth.AccessDecision;
+import org.corelink.cluster.simulation.Demo;
 import org.corelink.node.linux.SocketTable;
 import org.corelink.node.syscall.TcpConnections;
-import org.corelink.shared.Demo;
 import org.corelink.shared.Impure;
 
 /**

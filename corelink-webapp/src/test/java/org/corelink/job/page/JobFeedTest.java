@@ -20,8 +20,7 @@ class JobFeedTest {
         JsonObject first = JsonObject.read(feed.advance(SampleJobs.many(2_000, 10)));
         JsonObject second = JsonObject.read(feed.advance(SampleJobs.many(2_000, 11)));
         assertThat(second.object("cells").fields())
-                .isEqualTo(Map.of(
-                        "user0train.py", List.of(Cell.NONE.text(), "4 h 12 min", "11%", "40.0 GB", "3.5", "n/a")));
+                .isEqualTo(Map.of("user0train.py", List.of(Cell.NONE.text(), "4 h 12 min", "11%", "40.0 GB")));
         assertThat(second.text("layout")).isEqualTo(first.text("layout"));
         assertThat(second.number("from")).isEqualTo(first.number("to"));
         assertThat(JsonObject.read(feed.since("1")).object("cells").fields()).hasSize(2_000);

@@ -1,4 +1,4 @@
-package org.corelink.shared;
+package org.corelink.cluster.simulation;
 
 /** Whether a server belongs to {@code corelink demo}. */
 public enum Demo {
