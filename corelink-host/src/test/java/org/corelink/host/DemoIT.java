@@ -30,6 +30,7 @@ class DemoIT {
     private static final Path SOURCES = Path.of(System.getProperty("corelink.sources"));
     private static final Pattern LINK = Pattern.compile("(https://localhost:([0-9]+)/)login#[0-9a-f]+");
     private static final String USER = AdministratorAccount.NAME;
+    private static final String SERVE = "./corelink serve --port 0 --interface lo --hostname real";
     private static final int CTRL_C = 3;
 
     @TempDir
@@ -234,8 +235,23 @@ class DemoIT {
     }
 
     @Test
+    void jobsStayWithTheDemoWhenARealServerStarts() throws Exception {
+        startInTerminal("./corelink demo");
+        Process first = terminals.getLast();
+        String id = piped("./corelink run -d -- sleep 600 2>/dev/null");
+        String file = piped("ls -t home/.local/state/corelink/jobs/*/*.job | head -n 1");
+
+        assertThat(id).isEqualTo("demo/21");
+        assertThat(Files.readString(clone.resolve(file))).containsPattern("port=[0-9]+");
+        startInTerminal(SERVE);
+        assertThat(piped("./corelink nodes --names 2>&1")).isEqualTo("real");
+        interrupt(first);
+        assertThat(piped("pgrep -u $UID -x sleep || true")).isEmpty();
+    }
+
+    @Test
     void realServerKeepsItsCommandsBesideTheDemoAndWhileItIsStopped() throws Exception {
-        startInTerminal("./corelink serve --port 0 --interface lo --hostname real");
+        startInTerminal(SERVE);
         Process real = terminals.getLast();
         String welcome = startInTerminal("./corelink demo");
         String port = " --port " + link(welcome).group(2);

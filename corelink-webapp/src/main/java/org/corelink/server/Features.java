@@ -15,6 +15,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.history.EventRecorder;
 import org.corelink.cluster.history.ReadingRecorder;
 import org.corelink.cluster.history.metric.ReadingStore;
+import org.corelink.cluster.simulation.Demo;
 import org.corelink.cluster.simulation.PretendGpus;
 import org.corelink.feature.admin.nodes.NodesFeature;
 import org.corelink.feature.admin.users.People;
@@ -75,6 +76,7 @@ record Features(List<Feature> all) {
         Optional<JobRecorder> recorder = config.settings().people()
                 ? Optional.of(console.run(new JobRecorder(config.data(), console.find(KernelLog.class))))
                 : Optional.empty();
+        console.add(Demo.class, config.simulation().demo());
         if (config.simulation().isDemo()) {
             console.add(PretendGpus.class, new PretendGpus(recorder.orElseThrow()::commandsByGpu));
         }

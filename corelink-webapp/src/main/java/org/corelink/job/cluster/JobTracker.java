@@ -92,8 +92,11 @@ public final class JobTracker {
             long failed = all(
                             Duration.ofDays(1),
                             part -> part.record().hiddenCrash().isPresent()
-                                    || (part.record().result() instanceof JobResult end
-                                            && end.state() == JobState.FAILED))
+                                    || (part.record().isOver()
+                                            && Objects.requireNonNull(part.record()
+                                                                    .result())
+                                                            .state()
+                                                    == JobState.FAILED))
                     .stream()
                     .filter(JobStatus::hasFailed)
                     .count();

@@ -13,7 +13,7 @@ import org.corelink.auth.access.AuditLog;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
-import org.corelink.cluster.simulation.PretendGpus;
+import org.corelink.cluster.simulation.Demo;
 import org.corelink.cluster.simulation.SimulatedNodes;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.QueueEngine;
@@ -143,7 +143,7 @@ public final class Reserving implements Feature {
     }
 
     private boolean isDemo() {
-        return console.find(PretendGpus.class).isPresent();
+        return console.find(Demo.class).orElse(Demo.NONE) != Demo.NONE;
     }
 
     /** Cancels those of these jobs that are still queued, and returns their numbers. */

@@ -70,15 +70,17 @@ public record SweepRow(List<JobEntry> jobs) {
         return "jobs?sweep=" + URLEncoder.encode(id(), StandardCharsets.UTF_8);
     }
 
-    /** The beginning that the names share, as in {@code lr-*}, or else the first name. */
+    /** The beginning that the names share, as in {@code lr-*}. Jobs whose names start otherwise than the first one's are only counted. */
     public String name() {
         String first = jobs.getFirst().name();
-        String shared =
-                jobs.stream().map(JobEntry::name).reduce(SweepRow::sharedStart).orElseThrow();
-        if (jobs.stream().allMatch(job -> job.name().equals(first))) {
-            return first;
-        }
-        return shared.length() > 1 ? shared + "*" : first + ", …";
+        List<String> alike = jobs.stream()
+                .map(JobEntry::name)
+                .filter(name -> name.equals(first) || sharedStart(first, name).length() > 1)
+                .toList();
+        String name = alike.stream().allMatch(first::equals)
+                ? first
+                : alike.stream().reduce(SweepRow::sharedStart).orElseThrow() + "*";
+        return alike.size() == jobs.size() ? name : name + " and " + (jobs.size() - alike.size()) + " more";
     }
 
     private static String sharedStart(String one, String other) {

@@ -62,6 +62,8 @@ public final class SlurmLookup {
     private String accountingFailure = "";
 
     /**
+     * Who asks.
+     *
      * @param user null for what everybody with a role may see
      * @param onlyNode the only node whose records an account without a role may see; null with a role
      */

@@ -95,9 +95,11 @@ class SweepRowTest {
     void nameIsWhatItsJobsShare() {
         addQueued("anna", "train.py", "train.py", "train.py");
         addQueued("ben", "alpha", "beta", "gamma");
-        addQueued("chen", "go-🙂", "go-🙃", "go-🙂");
+        addQueued("chen", "go-🙂", "go-🙃", "go-🙂", "eval");
 
-        assertThat(sweeps()).extracting(SweepRow::name).containsExactlyInAnyOrder("train.py", "alpha, …", "go-*");
+        assertThat(sweeps())
+                .extracting(SweepRow::name)
+                .containsExactlyInAnyOrder("train.py", "alpha and 2 more", "go-* and 1 more");
     }
 
     @Test

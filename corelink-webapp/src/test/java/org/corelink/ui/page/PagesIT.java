@@ -185,7 +185,7 @@ class PagesIT extends SharedConsole {
             figure.removeAttribute('data-figure');
             figure.textContent = '≥ 105.7 / 111.5 TB';
             """);
-        assertThat(browser.texts(".figure strong")).hasSize(5);
+        assertThat(browser.texts(".figure strong")).hasSize(6);
         try {
             for (int width : List.of(375, 480, 768, 1024, 1280, 1440, 1920)) {
                 browser.size(width, 900);

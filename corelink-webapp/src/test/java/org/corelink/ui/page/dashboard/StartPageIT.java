@@ -253,8 +253,9 @@ class StartPageIT {
         keyboard.press(Keys.ENTER);
         browser.await("the answer", () -> !browser.is("#reserve[open]"));
         assertThat(browser.find("#reserved [role=status]").getText()).contains(" on " + node, " until ", "08:00");
-        assertThat(browser.find("#reserved pre").getText())
-                .matches("ssh -t " + node + " corelink run -n 2 --search gpu=\\d,\\d");
+        assertThat(browser.find("#reserved").getText())
+                .as("a simulated node's commands")
+                .doesNotContain("ssh", "Copy");
         browser.picture(Path.of("target", "screenshots", "reserved.png"));
         browser.open("nodes/" + node);
         eventually(() -> assertThat(browser.texts("#reservations li"))
