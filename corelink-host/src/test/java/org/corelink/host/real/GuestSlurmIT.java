@@ -58,10 +58,13 @@ class GuestSlurmIT {
                             .isEqualTo("visible 0,1 devices 2 3"));
             assertThat(host.runAs("anna", "corelink jobs --long " + running)).contains("gpu1:2,3");
 
-            // After a boot, Slurm only misses the jobs that are older than BatchStartTimeout and 10 seconds.
-            host.run("sleep 45; sync");
+            // Slurm saves its state every few seconds.
+            host.run("sleep 10; sync");
             guest.cutPower();
             guest.powerOn();
+            // The controller misses jobs when a node registers, but not within BatchStartTimeout and 10 seconds of its
+            // own start.
+            host.run("sleep 60; systemctl restart slurmd");
 
             await(
                     TIMEOUT,
