@@ -48,11 +48,6 @@ public final class Seeds {
                 });
     }
 
-    /** Whether these are the usual seeds. A statistic of a few others can have any value. */
-    public static boolean areUsual() {
-        return Long.getLong("corelink.seed") == null && Long.getLong("corelink.seeds.from") == null;
-    }
-
     private static Optional<Failure> attempt(Trial trial, long seed) {
         try {
             trial.run(seed);

@@ -69,7 +69,7 @@ class ClusterTest {
 
         newcomer.start();
 
-        Duration took = cluster.runUntil("a full view", Duration.ofSeconds(3), cluster::isComplete);
+        Duration took = cluster.runUntil("a full view", Duration.ofSeconds(2), cluster::isComplete);
         System.out.println("join of node " + SIZE + " at 25 % loss, " + mode + ": " + took);
     }
 

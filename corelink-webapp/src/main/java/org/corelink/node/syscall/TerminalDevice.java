@@ -67,13 +67,23 @@ public final class TerminalDevice {
         }
     }
 
+    private static String describe(int error) {
+        return switch (error) {
+            // ENOENT, EIO and ENXIO
+            case 2, 5, 6 -> "the terminal has been closed";
+            // EPERM and EACCES
+            case 1, 13 -> "permission denied";
+            default -> "system error " + error;
+        };
+    }
+
     private static void requireSuccess(long result, Path device, MemorySegment state) throws IOException {
         if (result < 0) {
             int error = (int) ERRNO.get(state, 0L);
             throw new IOException(
                     error == WOULD_WAIT
                             ? "output to " + device + " is paused. Press Ctrl-Q there to resume it"
-                            : "can't write to " + device + " (error " + error + ")");
+                            : "can't write to " + device + ": " + describe(error));
         }
     }
 

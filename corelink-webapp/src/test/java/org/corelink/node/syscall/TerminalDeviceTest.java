@@ -39,6 +39,6 @@ class TerminalDeviceTest {
     void missingTerminalIsNamed() {
         Path missing = folder.resolve("1");
         assertThatThrownBy(() -> TerminalDevice.write(missing, "text"))
-                .hasMessage("can't write to " + missing + " (error 2)");
+                .hasMessage("can't write to " + missing + ": the terminal has been closed");
     }
 }

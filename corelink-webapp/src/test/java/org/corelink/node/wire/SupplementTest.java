@@ -172,6 +172,7 @@ class SupplementTest {
         Random random = new Random(7);
         StateEncoder encoder = new StateEncoder(Mode.SEALED);
         NodeState all = withFewFacts(DataCentreNode.withGpus(16), 4);
+        int identified = 0;
         for (int heartbeat = 1; heartbeat < 400; heartbeat++) {
             List<Gpu> gpus = all.gpus().stream()
                     .map(gpu -> new Gpu(
@@ -184,13 +185,17 @@ class SupplementTest {
                                             .toList()),
                             gpu.condition()))
                     .toList();
-            receive(encoder.encode(all.with(gpus, null), NOW, heartbeat)).gpus().stream()
-                    .flatMap(gpu ->
-                            Objects.requireNonNullElse(gpu.reading().processes(), List.<GpuProcess>of()).stream())
-                    .filter(process -> process.owner().program() != null)
-                    .forEach(process ->
-                            assertThat(process.owner().program()).isEqualTo("python3." + process.pid() % 10));
+            for (Gpu gpu : receive(encoder.encode(all.with(gpus, null), NOW, heartbeat))
+                    .gpus()) {
+                for (GpuProcess process :
+                        Objects.requireNonNullElse(gpu.reading().processes(), List.<GpuProcess>of())) {
+                    assertThat(process.owner().user()).isIn(null, "research-" + gpu.index());
+                    assertThat(process.owner().program()).isIn(null, "python3." + process.pid() % 10);
+                    identified += process.owner().user() == null ? 0 : 1;
+                }
+            }
         }
+        assertThat(identified).as("processes that arrived with a user").isGreaterThan(400);
     }
 
     /** A reservation whose purpose follows in parts ends at once. */

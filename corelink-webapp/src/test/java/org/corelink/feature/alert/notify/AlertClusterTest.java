@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Queue;
 import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.corelink.feature.alert.notify.AlertCluster.Node;
 import org.corelink.feature.alert.notify.AlertCluster.Sent;
@@ -31,13 +29,13 @@ class AlertClusterTest {
     }
 
     private static void checkSeeds(long from, long to) {
-        Queue<Integer> messages = new ConcurrentLinkedQueue<>();
-        Seeds.check(AlertClusterTest.class, from, to, seed -> messages.add(run(seed)));
-        if (Seeds.areUsual()) {
-            assertThat(messages.stream().mapToInt(Integer::intValue).sum())
-                    .as("messages, without which the scenarios would check nothing")
-                    .isGreaterThan(messages.size());
-        }
+        Seeds.check(AlertClusterTest.class, from, to, AlertClusterTest::run);
+    }
+
+    /** Without messages, the scenarios would check nothing. */
+    @Test
+    void scenariosSendMessages() {
+        assertThat(LongStream.range(0, 5).map(AlertClusterTest::run).sum()).isGreaterThan(5);
     }
 
     /** The second channel failed while the sender changed or was restarted. */
