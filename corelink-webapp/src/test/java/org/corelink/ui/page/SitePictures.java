@@ -136,7 +136,7 @@ class SitePictures {
         browser.picture(FOLDER.resolve(page + "-dark.webp"));
     }
 
-    /** The picture in the README shows what {@code --simulate} shows: a lab with few faults. */
+    /** The dashboard shows what {@code --simulate} shows: a lab with few faults. */
     @Test
     void ofTheDashboard(@TempDir Path own) throws Exception {
         try (TestingConsole lab =

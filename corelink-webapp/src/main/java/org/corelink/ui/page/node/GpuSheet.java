@@ -10,6 +10,7 @@ import org.corelink.cluster.WireText;
 import org.corelink.cluster.health.GpuConditions;
 import org.corelink.cluster.health.Problem;
 import org.corelink.cluster.history.LastReading;
+import org.corelink.node.JobTitle;
 import org.corelink.node.NodeState;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Gpu;
@@ -87,7 +88,7 @@ public record GpuSheet(
                         .orElse(obstacle(gpu, availability, node)),
                 availability.isFree(),
                 node.host().reservations().on(gpu.index()).stream()
-                        .filter(each -> !each.isUnidentified())
+                        .filter(each -> !each.isUnidentified() && each.scheduler() != Reservation.Scheduler.CORELINK)
                         .map(each -> each.user() + (each.end() == null ? "" : " until " + Quantity.time(each.end())))
                         .distinct()
                         .collect(Collectors.joining("; ")),
@@ -111,6 +112,17 @@ public record GpuSheet(
                 "");
     }
 
+    /** A job of {@code corelink run} that has no process on the GPU; empty for all other reservations. */
+    private static String starting(Gpu gpu, Reservation reservation, NodeState node) {
+        if (reservation.scheduler() != Reservation.Scheduler.CORELINK
+                || gpu.reading().jobs().findAny().isPresent()) {
+            return "";
+        }
+        return reservation.user() + ": "
+                + JobTitle.on(node, gpu.index()).map(JobTitle::text).findFirst().orElse(reservation.purpose())
+                + ", no GPU process yet";
+    }
+
     /** Why the GPU is not free, unless its processes, its reservation or the state of its node already show that. */
     private static String obstacle(Gpu gpu, Availability availability, NodeState node) {
         Optional<Reservation> reservation = node.host().reservations().of(gpu.index());
@@ -119,7 +131,8 @@ public record GpuSheet(
                 .map(reason -> switch (reason) {
                     case NODE_OFFLINE -> "";
                     case PROCESS -> gpu.reading().processes() == null ? reason.describe() : "";
-                    case JOB, RESERVED -> reservation.isPresent() ? "" : reason.describe();
+                    case JOB, RESERVED ->
+                        reservation.map(each -> starting(gpu, each, node)).orElse(reason.describe());
                     case UNIDENTIFIED_JOB ->
                         reason.describe()
                                 + reservation
