@@ -181,7 +181,7 @@ class GuestKernelIT {
     private static void userSeesTheJobs() throws IOException {
         try (Browser browser = new Browser()) {
             browser.signIn(host, "anna");
-            browser.open(host, "/jobs");
+            browser.open(host, "/jobs?sort=state");
             browser.awaitText("tbody", "running", "queued #2", "anna", "success_run.py", "gpu1/1");
             browser.screenshot("guest-jobs");
         }
