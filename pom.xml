@@ -106,23 +106,24 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <errorprone.version>2.52.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
 
+    <!-- Plug-ins must run on the Maven 3.6.3 of Ubuntu 22.04. -->
     <maven-toolchains.version>3.3.0</maven-toolchains.version>
-    <maven-resources.version>3.4.0</maven-resources.version>
+    <maven-resources.version>3.5.0</maven-resources.version>
     <maven-compiler.version>3.16.0</maven-compiler.version>
     <maven-jar.version>3.5.1</maven-jar.version>
     <surefire.version>3.6.1</surefire.version>
     <build-helper.version>3.6.2</build-helper.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
     <maven-war.version>3.5.1</maven-war.version>
-    <maven-dependency.version>3.9.0</maven-dependency.version>
-    <maven-assembly.version>3.7.1</maven-assembly.version>
+    <maven-dependency.version>3.11.0</maven-dependency.version>
+    <maven-assembly.version>3.8.0</maven-assembly.version>
     <cyclonedx.version>2.9.3</cyclonedx.version>
     <maven-clean.version>3.5.0</maven-clean.version>
-    <maven-install.version>3.1.4</maven-install.version>
-    <maven-deploy.version>3.1.4</maven-deploy.version>
+    <maven-install.version>3.2.0</maven-install.version>
+    <maven-deploy.version>3.2.0</maven-deploy.version>
     <maven-site.version>3.22.0</maven-site.version>
     <versions-plugin.version>2.23.0</versions-plugin.version>
   </properties>
