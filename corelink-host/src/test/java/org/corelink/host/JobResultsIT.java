@@ -207,7 +207,9 @@ class JobResultsIT {
             full.host.startConsole();
 
             assertThat(full.as(BEN, "corelink run --no-wait true")).endsWith("\n7");
-            assertThat(full.field(next, "state")).isEqualTo("queued");
+            assertThat(full.field(next, "state"))
+                    .as(full.as("0", "corelink jobs --json"))
+                    .isEqualTo("queued");
             full.as(ANNA, "corelink kill " + holder);
             assertThat(full.as(BEN, "corelink wait " + next)).endsWith("\n0");
         } finally {

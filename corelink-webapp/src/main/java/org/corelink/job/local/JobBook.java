@@ -94,7 +94,11 @@ final class JobBook {
             records.put(entry.job());
             records.trim(MAX_RECORDS, now.time().minus(KEPT));
         } else if (known == null) {
-            unfinished.put(entry.job().number(), entry);
+            // After a crash between two writes, "current" is older than the last line of the day.
+            unfinished.merge(
+                    entry.job().number(),
+                    entry,
+                    (earlier, later) -> later.job().isQueued() && !earlier.job().isQueued() ? earlier : later);
         }
     }
 

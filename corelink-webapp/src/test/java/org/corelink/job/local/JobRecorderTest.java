@@ -329,6 +329,25 @@ class JobRecorderTest {
     }
 
     @Test
+    void crashBetweenTheJournalsTwoWritesQueuesNoJobAgain() throws IOException {
+        RunRequest request = node.queue(100, "train.py");
+        node.recorder.store();
+        Path current = node.data.resolve("job-records/current");
+        String queued = Files.readString(current.resolveSibling("2026-12-21.jsonl"));
+        node.grant(request, 0);
+        node.recorder.store();
+        // What a full disk had left there.
+        Files.writeString(current, queued);
+        node.startServer();
+
+        assertThat(job().isQueued()).isFalse();
+        assertThat(node.recorder.heldRuns())
+                .singleElement()
+                .extracting(HeldRun::gpus)
+                .isEqualTo(List.of(0));
+    }
+
+    @Test
     void settingTheClockChangesNoRuntime() {
         run(100);
         pass(10);
