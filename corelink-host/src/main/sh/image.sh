@@ -2,14 +2,14 @@
 # Makes the container images of a release from its archives, without Docker and without root. Sourced by release.sh.
 #
 # An image has three layers: unpacked packages of Debian, the Java runtime, and CoreLink. No script of a package runs, so the
-# result does not depend on the time or the processor of this host. The file image-packages has the hash of each package.
+# result does not depend on the time or the processor of this host.
+# It takes Debian's newest packages, which apt verifies, and lists their versions in /var/lib/dpkg/status.d.
 #
-# CORELINK_DEBIAN_MIRROR replaces the servers of Debian, for a mirror or a snapshot.
+# CORELINK_DEBIAN_MIRROR replaces the servers of Debian. To repeat the images of a release, set it to a snapshot of that day.
 
 readonly IMAGE_SUITE=trixie
 # What the scripts in docker/, --backup, PAM and Java need. apt adds their libraries.
 readonly IMAGE_PACKAGES=base-files,bash,coreutils,dash,gzip,libc-bin,libpam-modules,libstdc++6,sed,tar,util-linux,zlib1g
-readonly IMAGE_LOCK=corelink-host/src/main/release/image-packages
 readonly OCI=application/vnd.oci.image
 
 # debian_architecture ARCHITECTURE: prints its name in Debian and in images.
@@ -17,38 +17,20 @@ debian_architecture() {
     [[ $1 == x64 ]] && echo amd64 || echo arm64
 }
 
-# need_image_packages ROOT: sets PACKAGES to a folder with the packages of image-packages. Without that file, it takes the newest
-# packages and writes it.
-need_image_packages() {
-    local lock=$1/$IMAGE_LOCK architecture changed
-    PACKAGES=$(jdk_cache)/image-packages
-    [[ ! -e $lock || -n $(changed_packages "$lock") ]] || return 0
+# download_image_packages DIRECTORY: sets PACKAGES to it. It gets a subdirectory for each architecture.
+download_image_packages() {
+    local architecture
+    PACKAGES=$1
     need_command mmdebstrap mmdebstrap
     [[ -e /usr/share/keyrings/debian-archive-keyring.gpg ]] || install_packages "The key of Debian" debian-archive-keyring
-    say "downloading the packages of the image to $PACKAGES"
-    rm -rf "$PACKAGES"
+    say "downloading the packages of the image"
     for architecture in amd64 arm64; do
-        as_owner "$1" mkdir -p "$PACKAGES/$architecture"
-        as_owner "$1" mmdebstrap --quiet --mode=chrootless --variant=extract --skip=check/qemu --architectures="$architecture" \
+        mkdir -p "$PACKAGES/$architecture"
+        mmdebstrap --quiet --mode=chrootless --variant=extract --skip=check/qemu --architectures="$architecture" \
             --include="$IMAGE_PACKAGES" --extract-hook="cp \"\$1\"/var/cache/apt/archives/*.deb ${PACKAGES@Q}/$architecture" \
             "$IMAGE_SUITE" /dev/null ${CORELINK_DEBIAN_MIRROR:+"$CORELINK_DEBIAN_MIRROR"} || end "$PREREQUISITE_MISSING" \
             "The packages of the image cannot be downloaded. Check the network, and run it again."
     done
-    if [[ ! -e $lock ]]; then
-        (cd "$PACKAGES" && printf '%s\0' */*.deb | LC_ALL=C sort -z | xargs -0 sha256sum) | as_owner "$1" tee "$lock" >/dev/null
-        say "$lock has the newest packages now. Commit it."
-    fi
-    changed=$(changed_packages "$lock")
-    [[ -z $changed ]] || end "$PREREQUISITE_MISSING" "Debian no longer offers these packages of the image: $changed" \
-        "To take the newest ones, delete $lock and run it again. To repeat a release, set CORELINK_DEBIAN_MIRROR to a snapshot of its day."
-}
-
-# changed_packages LOCK: prints the packages that are missing in PACKAGES, or have another hash.
-changed_packages() {
-    local hash file
-    while read -r hash file; do
-        [[ -e $PACKAGES/$file && $(sha256sum <"$PACKAGES/$file") == "$hash  -" ]] || echo "$file"
-    done <"$1"
 }
 
 # images SOURCES FOLDER VERSION: writes to FOLDER/release a file for "docker load" for each architecture, and an OCI layout with all.
@@ -94,11 +76,10 @@ image() {
 base_layer() {
     local status=$2/var/lib/dpkg/status.d file
     mkdir -p "$status"
-    while read -r _ file; do
-        [[ $file == "$3"/* ]] || continue
-        dpkg-deb --fsys-tarfile "$PACKAGES/$file" | tar -C "$2" --extract --same-permissions --no-same-owner --keep-directory-symlink
-        dpkg-deb --field "$PACKAGES/$file" >"$status/$(dpkg-deb --field "$PACKAGES/$file" Package)"
-    done <"$1/$IMAGE_LOCK"
+    while read -r file; do
+        dpkg-deb --fsys-tarfile "$file" | tar -C "$2" --extract --same-permissions --no-same-owner --keep-directory-symlink
+        dpkg-deb --field "$file" >"$status/$(dpkg-deb --field "$file" Package)"
+    done < <(printf '%s\n' "$PACKAGES/$3"/*.deb | LC_ALL=C sort)
     rm -rf "$2"/usr/share/{info,locale,man}
     find "$2/usr/share/doc" -type f -not -name copyright -delete
     "$1/docker/prepare" "$2"

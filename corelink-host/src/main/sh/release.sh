@@ -19,9 +19,9 @@ release() (
     local root=$1 work file
     need_command dpkg dpkg-deb
     need_modules "$(other_architecture)"
-    need_image_packages "$root"
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
+    download_image_packages "$work/packages"
     # The copies have no .git, which the version depends on.
     [[ ! -e $root/.git ]] || export GIT_DIR=$root/.git
     # A single copy, so that changes during the build do not cause a difference.

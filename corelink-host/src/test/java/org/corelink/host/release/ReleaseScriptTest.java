@@ -18,13 +18,12 @@ class ReleaseScriptTest {
     /** A small package for each processor. The function {@code parts} makes small archives of a release. */
     private static final String IMAGE_PARTS = """
         set -eo pipefail; umask 022; PACKAGES=$PWD/packages
-        cp -r "$OLDPWD/../docker" .; mkdir -p "${IMAGE_LOCK%/*}" base/{DEBIAN,etc,usr/bin,usr/share/doc}
+        cp -r "$OLDPWD/../docker" .; mkdir -p base/{DEBIAN,etc,usr/bin,usr/share/doc}
         for name in amd64 arm64; do
             mkdir -p packages/$name; echo $name >base/usr/bin/program; chmod 4755 base/usr/bin/program
             printf '%s\\n' 'Package: base' 'Version: 1' "Architecture: $name" 'Maintainer: a' 'Description: b' >base/DEBIAN/control
             dpkg-deb -Zgzip --root-owner-group --build base packages/$name/base.deb >/dev/null
         done
-        (cd packages && sha256sum */*) >"$IMAGE_LOCK"
         parts() {
             mkdir -p $1/release $1/corelink/runtime; cp -r docker $1/corelink
             for name in x64 aarch64; do
@@ -197,14 +196,6 @@ class ReleaseScriptTest {
                 .containsSequence("1-a", "amd64", "amd64", "x64", "755 usr/bin/program", "1777 data")
                 .containsSequence("755 opt/corelink/entrypoint", "arm64", "arm64", "aarch64")
                 .endsWith("0");
-    }
-
-    @Test
-    void packageWithAnotherHashIsNamed() throws Exception {
-        assertThat(bash(IMAGE_PARTS + """
-            changed_packages "$IMAGE_LOCK"; echo then
-            echo >>packages/amd64/base.deb; rm packages/arm64/base.deb; changed_packages "$IMAGE_LOCK"
-            """)).isEqualTo("then\namd64/base.deb\narm64/base.deb\n0");
     }
 
     /** The folder corelink-1 below another, with files that are made in the order given. */
