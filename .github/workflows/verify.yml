@@ -27,7 +27,8 @@ jobs:
     # The suites install Debian's packages, and create namespaces, mounts and cgroups.
     container:
       image: debian:12
-      options: --privileged --cgroupns=host
+      # Without --init, nothing collects orphaned processes, and tests would wait for them forever.
+      options: --privileged --cgroupns=host --init
     steps:
       - run: apt-get update && apt-get install -y git ca-certificates curl bzip2
       - uses: actions/checkout@v4
