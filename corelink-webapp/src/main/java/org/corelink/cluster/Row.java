@@ -66,12 +66,14 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
                 && before.node.state().gpuProblem() == null
                 && reservations().equals(before.reservations())
                 && problem().equals(before.problem())
-                && (node.state()
-                                .host()
-                                .sections()
-                                .equals(before.node.state().host().sections())
-                        || jobTitles().equals(before.jobTitles()))
+                && (hasSameNameSourcesAs(before.node.state()) || jobTitles().equals(before.jobTitles()))
                 && Objects.equals(minutes(runningSeconds()), minutes(before.runningSeconds()));
+    }
+
+    /** Cheaper than comparing the names. Served models are in a section. */
+    private boolean hasSameNameSourcesAs(NodeState other) {
+        return node.state().jobTitles().equals(other.jobTitles())
+                && node.state().host().sections().equals(other.host().sections());
     }
 
     public boolean isCurrent() {
@@ -200,15 +202,13 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
                 ? titles().map(JobTitle::text).toList()
                 : names(process -> Optional.ofNullable(state.jobName(process))
                                 .map(WireText::program)
-                                .map(name -> JobTitle.of(state, process.pid())
-                                        .map(title -> title.withId(name))
-                                        .orElse(name))
+                                .map(name -> state.withJobId(name, process))
                                 .orElse(null))
                         .toList();
     }
 
     private Stream<JobTitle> titles() {
-        return gpu == null ? Stream.empty() : JobTitle.on(node.state(), gpu.index());
+        return gpu == null ? Stream.empty() : node.state().jobsOn(gpu.index());
     }
 
     private Stream<String> names(Function<GpuProcess, @Nullable String> name) {

@@ -2,8 +2,10 @@ package org.corelink.node;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.corelink.node.alert.AlertReading;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
@@ -31,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param corelinkKbps CoreLink's own traffic on that node, kbit/s
  * @param uptimeSeconds time since the node booted; null = unknown
  * @param host what else it publishes about its host
+ * @param jobTitles its running jobs. They are never sent: each node adds them from the jobs' records
  */
 public record NodeState(
         String version,
@@ -42,7 +45,8 @@ public record NodeState(
         @Nullable Double clockDriftSeconds,
         double corelinkKbps,
         @Nullable Long uptimeSeconds,
-        HostReading host) {
+        HostReading host,
+        List<JobTitle> jobTitles) {
     /** The problem of a node that has only just begun to look. */
     public static final String GPUS_NOT_READ = "the GPUs have not been read yet";
 
@@ -50,6 +54,33 @@ public record NodeState(
 
     public NodeState {
         gpus = List.copyOf(gpus);
+        jobTitles = List.copyOf(jobTitles);
+    }
+
+    /** A state as its node publishes it. */
+    public NodeState(
+            String version,
+            boolean simulated,
+            List<Gpu> gpus,
+            @Nullable String gpuProblem,
+            int linkMbit,
+            int linkMaxMbit,
+            @Nullable Double clockDriftSeconds,
+            double corelinkKbps,
+            @Nullable Long uptimeSeconds,
+            HostReading host) {
+        this(
+                version,
+                simulated,
+                gpus,
+                gpuProblem,
+                linkMbit,
+                linkMaxMbit,
+                clockDriftSeconds,
+                corelinkKbps,
+                uptimeSeconds,
+                host,
+                List.of());
     }
 
     /** A state without the fields that only this node has. */
@@ -87,7 +118,8 @@ public record NodeState(
                 clockDriftSeconds,
                 corelinkKbps,
                 uptimeSeconds,
-                host);
+                host,
+                jobTitles);
     }
 
     /** The same state during maintenance, in which no GPU is free. */
@@ -144,7 +176,23 @@ public record NodeState(
                 clockDriftSeconds,
                 corelinkKbps,
                 uptimeSeconds,
-                other);
+                other,
+                jobTitles);
+    }
+
+    public NodeState withJobTitles(List<JobTitle> titles) {
+        return new NodeState(
+                version,
+                simulated,
+                gpus,
+                gpuProblem,
+                linkMbit,
+                linkMaxMbit,
+                clockDriftSeconds,
+                corelinkKbps,
+                uptimeSeconds,
+                host,
+                titles);
     }
 
     /** The same without anything about its users. */
@@ -193,8 +241,24 @@ public record NodeState(
     /** The same, but with the name of its job in the place of the program. Scripts get {@link #title}. */
     public @Nullable String jobName(GpuProcess process) {
         return ServedModel.title(this, process.pid())
-                .or(() -> JobTitle.of(this, process.pid()).map(JobTitle::name))
+                .or(() -> jobOf(process).map(JobTitle::name))
                 .orElse(process.owner().program());
+    }
+
+    /** A name of this process, followed by the ID of its job if it has one. */
+    public String withJobId(String name, GpuProcess process) {
+        return JobTitle.withId(name, jobOf(process).map(JobTitle::id).orElse(""));
+    }
+
+    private Optional<JobTitle> jobOf(GpuProcess process) {
+        return jobTitles.stream()
+                .filter(title -> title.pids().contains(process.pid()))
+                .findFirst();
+    }
+
+    /** The jobs that use a GPU or were given it. */
+    public Stream<JobTitle> jobsOn(int gpu) {
+        return jobTitles.stream().filter(title -> title.gpus().contains(gpu));
     }
 
     /** A sentence on why it has no GPU, and one on what to try instead. */

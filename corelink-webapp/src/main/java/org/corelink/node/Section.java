@@ -18,9 +18,6 @@ public record Section<T>(int number, Function<T, byte[]> writer, Function<byte[]
     /** Highest number of a section. */
     public static final int MAX_NUMBER = 255;
 
-    /** The number of the section that a node adds to its own copies of states. It's never sent, so its data can be longer. */
-    public static final int LOCAL = MAX_NUMBER;
-
     /** Longest data of a section. */
     public static final int MAX_BYTES = 1_024;
 
@@ -49,7 +46,7 @@ public record Section<T>(int number, Function<T, byte[]> writer, Function<byte[]
             byte[] written = section.writer.apply(data);
             SortedMap<Integer, Payload> all = new TreeMap<>(bytes);
             all.remove(section.number);
-            if (section.number == LOCAL ? written.length > 0 : written.length <= MAX_BYTES) {
+            if (written.length <= MAX_BYTES) {
                 all.put(section.number, Payload.of(written));
             }
             return new Sections(all);

@@ -38,7 +38,6 @@ import org.corelink.gossip.Payload;
 import org.corelink.gossip.Publication;
 import org.corelink.job.cluster.JobCounts;
 import org.corelink.job.cluster.JobTracker;
-import org.corelink.node.JobTitle;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeState;
 import org.corelink.node.RecentViewers;
@@ -231,9 +230,8 @@ final class ConsoleParts {
 
     private void suspend(GossipNode running) {
         NodeState state = watch.view().self().map(NodeView::state).orElse(NodeState.starting(Version.CURRENT));
-        running.suspend(states.encode(state.withHost(state.host()
-                .with(JobTitle.SECTION, List.of())
-                .with(state.host().gossip().beforeSuspend()))));
+        running.suspend(states.encode(
+                state.withHost(state.host().with(state.host().gossip().beforeSuspend()))));
     }
 
     private void resume(GossipNode suspended) throws IOException {

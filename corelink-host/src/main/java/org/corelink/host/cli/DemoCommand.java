@@ -1,6 +1,5 @@
 package org.corelink.host.cli;
 
-import java.util.Set;
 import picocli.CommandLine.Command;
 
 /** {@code corelink demo}. The script {@code lib/demo} does the work; this class has its help. */
@@ -14,8 +13,8 @@ final class DemoCommand extends HostCommand {
     static final String SERVER_OPTION = "--for-demo";
 
     @Override
-    Set<String> refusedOptions() {
-        return Set.of("--hostname", "--domain", "--node-names", "--data", "--verbose");
+    boolean isScript() {
+        return true;
     }
 
     @Override

@@ -2,7 +2,6 @@ package org.corelink.host.cli;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Set;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.enrolment.JoinException;
 import org.corelink.host.machine.Docker.DockerException;
@@ -72,9 +71,9 @@ abstract class HostCommand {
         return arguments;
     }
 
-    /** Options of all other commands that this one does not accept. */
-    Set<String> refusedOptions() {
-        return Set.of();
+    /** Whether a script runs this command, which has no use for the options of all other commands. */
+    boolean isScript() {
+        return false;
     }
 
     /** Runs the command. Blocks until its end. */

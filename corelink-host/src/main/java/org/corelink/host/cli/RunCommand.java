@@ -1,6 +1,5 @@
 package org.corelink.host.cli;
 
-import java.util.Set;
 import org.corelink.job.reservation.ReservationSyntax;
 
 /** {@code corelink run}. The script {@code lib/run} does the work; this class has its help and explains unknown options. */
@@ -10,10 +9,9 @@ final class RunCommand extends ClusterCommand {
         super(ReservationSyntax.RUN);
     }
 
-    /** The script has no use for them. */
     @Override
-    Set<String> refusedOptions() {
-        return Set.of("--hostname", "--domain", "--node-names", "--data", "--verbose");
+    boolean isScript() {
+        return true;
     }
 
     @Override

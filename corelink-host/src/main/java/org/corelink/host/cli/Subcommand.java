@@ -165,7 +165,10 @@ enum Subcommand {
         CommandLine parser = new CommandLine(options).setCommandName(verb);
         CommandSpec spec = parser.getCommandSpec();
         options.declare(spec);
-        options.refusedOptions().forEach(name -> spec.remove(spec.findOption(name)));
+        if (options.isScript()) {
+            List.of("--hostname", "--domain", "--node-names", "--data", "--verbose")
+                    .forEach(name -> spec.remove(spec.findOption(name)));
+        }
         OptionValues.register(parser);
         return parser;
     }

@@ -14,6 +14,7 @@ import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobSummary;
 import org.corelink.job.WorkerActivity;
+import org.corelink.node.JobTitle;
 import org.corelink.node.LegacyText;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +103,7 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
 
     /** {@code "lr-1e-3 (ws2/17)"}. */
     public String title() {
-        return shortId().isEmpty() ? name() : name() + " (" + shortId() + ")";
+        return JobTitle.withId(name(), shortId());
     }
 
     public boolean isSimulated() {

@@ -22,6 +22,11 @@ public record JobPart(NodeId node, String host, JobRecord record, Instant lastOn
         return "slurm/" + slurmJob;
     }
 
+    /** The 4711 of {@code 4711_3} or {@code 4711+1}. */
+    public static long slurmNumber(String slurmJob) {
+        return Long.parseLong(slurmJob.split("[_+]", 2)[0]);
+    }
+
     public boolean isOnlyInSlurm() {
         return node.equals(SLURM);
     }

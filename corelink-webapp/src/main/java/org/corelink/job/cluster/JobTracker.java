@@ -73,7 +73,7 @@ public final class JobTracker {
 
     /** A node's state with the names and IDs of its running jobs. */
     public NodeState withTitles(NodeId node, NodeState state) {
-        return state.withHost(state.host().with(JobTitle.SECTION, titles.getOrDefault(node, List.of())));
+        return state.withJobTitles(titles.getOrDefault(node, List.of()));
     }
 
     private static JobTitle title(Job job, JobPart part) {

@@ -26,7 +26,7 @@ public record JobId(NodeId node, long number, String slurmJob) {
 
     /** For an ID such as {@code 4711} or {@code 4711_3}. */
     static JobId inSlurm(String id) {
-        return new JobId(JobPart.SLURM, Long.parseLong(id.split("[_+]", 2)[0]), id);
+        return new JobId(JobPart.SLURM, JobPart.slurmNumber(id), id);
     }
 
     boolean isInSlurm() {

@@ -119,9 +119,10 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
     /** Waits for the jobs of this node to end, and says what became of them. */
     private LocalReply report(List<JobId> named, Instant since) throws CommandException {
         jobs.requireOwnNode(named);
-        Map<JobId, JobRecord> known = jobs.records(jobs.locate(named));
+        List<JobId> located = jobs.locate(named);
+        Map<JobId, JobRecord> known = jobs.records(located);
         // Slurm immediately forgets an array task that hasn't started.
-        Map<Boolean, List<JobId>> isForgotten = jobs.locate(named).stream()
+        Map<Boolean, List<JobId>> isForgotten = located.stream()
                 .collect(Collectors.partitioningBy(id -> id.isInSlurm()
                         && !known.containsKey(id)
                         && jobs.slurm().failure().isEmpty()));

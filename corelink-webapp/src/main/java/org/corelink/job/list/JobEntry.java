@@ -201,13 +201,22 @@ public record JobEntry(
 
     /** The detail, after the period of a reservation or the time at which a job ended. */
     public String describe(Function<Instant, String> clock) {
-        String times = "";
-        if (end != null && state.group() == State.RESERVED) {
-            times = (start == null ? "Until " : "From " + clock.apply(start) + " until ") + clock.apply(end) + ".";
-        } else if (end != null) {
-            times = "Ended " + clock.apply(end) + (facts.isResultUnknown ? ", result unknown." : ".");
+        return Stream.of(times(clock), detail).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
+    }
+
+    /** That period or time; empty for none. */
+    public String times(Function<Instant, String> clock) {
+        if (end == null) {
+            return "";
         }
-        return Stream.of(times, detail).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
+        return state.group() == State.RESERVED
+                ? (start == null ? "Until " : "From " + clock.apply(start) + " until ") + clock.apply(end) + "."
+                : "Ended " + clock.apply(end) + (facts.isResultUnknown ? ", result unknown." : ".");
+    }
+
+    /** The number of jobs that it stands for: one, or each command of a node's queue. */
+    public int count() {
+        return queue == null ? 1 : queue.count();
     }
 
     public boolean isOf(@Nullable String reader) {

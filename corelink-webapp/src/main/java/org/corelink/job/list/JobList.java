@@ -161,11 +161,11 @@ public record JobList(
         return new JobList(time, entries.stream().filter(filter).toList(), unlisted, period, hints);
     }
 
-    /** The number of jobs or reservations that are {@linkplain JobEntry#isIn in a state}. Each queued command counts. */
+    /** The number of jobs or reservations that are {@linkplain JobEntry#isIn in a state}. */
     public int count(State group) {
         return entries.stream()
                 .filter(entry -> entry.isIn(group))
-                .mapToInt(entry -> entry.queue() == null ? 1 : entry.queue().count())
+                .mapToInt(JobEntry::count)
                 .sum();
     }
 

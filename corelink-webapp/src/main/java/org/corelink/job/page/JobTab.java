@@ -31,11 +31,10 @@ enum JobTab {
         return EnumWords.of(this);
     }
 
-    /** Each queued command counts. */
     int count(List<JobEntry> entries) {
         return entries.stream()
                 .filter(entry -> of(entry) == this)
-                .mapToInt(entry -> entry.queue() == null ? 1 : entry.queue().count())
+                .mapToInt(JobEntry::count)
                 .sum();
     }
 }

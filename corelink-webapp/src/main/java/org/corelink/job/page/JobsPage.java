@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -235,11 +236,14 @@ public class JobsPage {
         boolean mayRelease =
                 entry.state() == State.RESERVED && (isOwn || request.isUserInRole(Role.OPERATOR.roleName()));
         Optional<SweepRow> sweep = sweepOf(entry);
-        String detail = entry.describe(time -> String.valueOf(zone.localise(Quantity.time(time))));
+        Function<Instant, String> clock = time -> String.valueOf(zone.localise(Quantity.time(time)));
+        boolean isPlainSuccess = JobTab.of(entry) == JobTab.SUCCEEDED
+                && entry.status() != null
+                && entry.status().findingsText().isEmpty();
         return new Row(
                 entry,
                 JobCells.of(entry, all.time()),
-                JobTab.of(entry) == JobTab.SUCCEEDED ? detail.replace(" Result: exit code 0.", "") : detail,
+                isPlainSuccess ? entry.times(clock) : entry.describe(clock),
                 "job-"
                         + sweep.map(each -> each.state() + " sweep")
                                 .orElse((entry.facts().isResultUnknown()

@@ -312,7 +312,7 @@ public final class SlurmLookup {
                 "slurm-" + row.id(),
                 isOwn(row) ? stored(row) : null);
         JobRecord record = new JobRecord(
-                Long.parseLong(row.id().split("[_+]", 2)[0]),
+                JobPart.slurmNumber(row.id()),
                 labels,
                 status.submitted(),
                 hasStarted ? Objects.requireNonNullElse(status.start(), status.submitted()) : null,

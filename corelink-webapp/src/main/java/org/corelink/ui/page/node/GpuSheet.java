@@ -119,7 +119,7 @@ public record GpuSheet(
             return "";
         }
         return reservation.user() + ": "
-                + JobTitle.on(node, gpu.index()).map(JobTitle::text).findFirst().orElse(reservation.purpose())
+                + node.jobsOn(gpu.index()).map(JobTitle::text).findFirst().orElse(reservation.purpose())
                 + ", no GPU process yet";
     }
 

@@ -10,7 +10,6 @@ import java.util.stream.Collectors;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.WireText;
-import org.corelink.node.JobTitle;
 import org.corelink.node.NodeState;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.linux.RunningProcess;
@@ -55,9 +54,7 @@ public record ProcessLine(
                 memory == null ? Cell.UNKNOWN.text() : Quantity.gib(memory) + " GB",
                 or(process.owner().user()),
                 state.runningSeconds(process),
-                JobTitle.of(state, process.pid())
-                        .map(title -> title.withId(name))
-                        .orElse(name),
+                state.withJobId(name, process),
                 or(process.owner().command()),
                 or(process.owner().container()),
                 process.owner().running(),
