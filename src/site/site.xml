@@ -22,8 +22,8 @@
     <menu name="For users">
       <item name="The web UI" href="console.html"/>
       <item name="Find and reserve GPUs" href="gpus.html"/>
-      <item name="Run jobs" href="jobs.html"/>
       <item name="Run a sweep overnight" href="sweep.html"/>
+      <item name="Run jobs" href="jobs.html"/>
       <item name="Recipes for jobs" href="recipes.html"/>
       <item name="Slow and stalled jobs" href="slow.html"/>
       <item name="Models" href="models.html"/>
@@ -48,6 +48,7 @@
       <item name="Commands and settings" href="reference.html"/>
       <item name="Files and URLs" href="files.html"/>
       <item name="Search and columns" href="query.html"/>
+      <item name="How jobs are tracked" href="job-tracking.html"/>
       <item name="Alert types" href="problems.html"/>
       <item name="Metrics" href="readings.html"/>
       <item name="HTTP API" href="api.html"/>

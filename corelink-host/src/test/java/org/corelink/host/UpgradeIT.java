@@ -67,8 +67,7 @@ class UpgradeIT {
     }
 
     private Process startDocumentedLine(ServedNode on) throws IOException {
-        String documented =
-                DocumentedCommands.under("upgrade.md", "## Upgrade all nodes").getFirst();
+        String documented = DocumentedCommands.from("upgrade.md", "nodes=");
         String file = ServedNode.find("<(?<file>\\S+\\.deb)", documented).group("file");
         Files.writeString(folder.resolve(file), "package");
         program(

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.ResourceBundle;
 import java.util.stream.Collectors;
 import org.corelink.compatibility.GeneratedDocument;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,11 @@ class ProblemDocumentTest {
 
     @Test
     void manualListsAllProblems() throws IOException {
+        // The forms of one alert stay together, at the place of the worst.
+        List<String> names =
+                Arrays.stream(ProblemKind.values()).map(ProblemKind::key).toList();
         String rows = Arrays.stream(ProblemKind.values())
+                .sorted(Comparator.comparingInt(kind -> names.indexOf(kind.key())))
                 .map(ProblemDocumentTest::row)
                 .collect(Collectors.joining());
         GeneratedDocument.check(
@@ -23,16 +30,25 @@ class ProblemDocumentTest {
                 page -> GeneratedDocument.withTable(
                         page,
                         "The problems are generated",
-                        "| name | problem | level | alert after |\n|---|---|---|---|\n" + rows));
+                        "| name | problem | level | alert after | what to do |\n|---|---|---|---|---|\n" + rows));
     }
 
     private static String row(ProblemKind kind) {
-        return "| `%s` | %s | %s | %s |\n"
+        return "| `%s` | %s | %s | %s | %s |\n"
                 .formatted(
                         kind.key(),
                         kind.meaning(),
                         level(kind.level()),
-                        kind.delays().pause() == null ? inWords(kind.delays().alert()) : moment(kind.delays()));
+                        kind.delays().pause() == null ? inWords(kind.delays().alert()) : moment(kind.delays()),
+                        step(kind));
+    }
+
+    private static String step(ProblemKind kind) {
+        return ResourceBundle.getBundle("org.corelink.cluster.health.problems")
+                .getString("step." + kind.step().name())
+                .replace("{node}", "the node")
+                .replace("{gpu}", "the GPU")
+                .replaceAll("\\{([^|}]++)\\|[^}]++}", "$1");
     }
 
     private static String level(Level level) {
