@@ -17,10 +17,13 @@ console_benchmark() {
 
 # queue_benchmark [JOBS]
 queue_benchmark() {
+    local name
     build_application
-    "$ROOT/corelink-host/src/test/sh/fetch-programs" "$ROOT/target/programs" task-spooler pueue slurm
-    unshare --net --mount --pid --fork --kill-child --mount-proc \
-        "$ROOT/corelink-host/src/test/sh/benchmark-queue" "$ROOT/corelink-host/target/corelink" "$ROOT/target/programs" "$@"
+    "$ROOT/corelink-host/src/test/sh/fetch-programs" "$ROOT/target/programs" systemd task-spooler pueue slurm
+    for name in queue submit; do
+        unshare --net --mount --pid --fork --kill-child --mount-proc \
+            "$ROOT/corelink-host/src/test/sh/benchmark-$name" "$ROOT/corelink-host/target/corelink" "$ROOT/target/programs" "$@"
+    done
 }
 
 # command_benchmark [NODES [RUNS]]

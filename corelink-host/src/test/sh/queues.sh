@@ -1,11 +1,12 @@
 # shellcheck shell=bash disable=SC2016,SC2034
-# The queues of benchmark-queue, and what they use. Everything is in a temporary directory, which is also the current one.
+# The queues of benchmark-queue and benchmark-submit, and what they use. Everything is in a temporary directory, which is also the current one.
 
 readonly QUEUES=(CoreLink pueue Slurm task-spooler)
 declare -A daemons
 
+# start_server [OPTION...]
 start_server() {
-    LD_LIBRARY_PATH=$directory "$CORELINK" serve --port 8443 --interface lo --data "$directory/data" --hostname bench &>>"$directory/log" &
+    LD_LIBRARY_PATH=$directory "$CORELINK" serve --port 8443 --interface lo --data "$directory/data" --hostname bench "$@" &>>"$directory/log" &
     daemons[CoreLink]=$!
     until [[ $("$CORELINK" nodes free 2>/dev/null </dev/null) == *H200* ]]; do
         kill -0 $! || { cat "$directory/log" >&2 && exit 1; }
@@ -26,7 +27,7 @@ start_corelink() {
 unpack_packages() {
     local package program
     mkdir -p packages/usr/sbin
-    for package in "$PROGRAMS"/{slurm,task-spooler}/debian/*.deb; do
+    for package in "$PROGRAMS"/{slurm,task-spooler}/debian/*.deb "$PROGRAMS"/systemd/debian/{openssh,libwrap}*.deb; do
         [[ ! -e $package ]] || dpkg-deb --extract "$package" packages
     done
     for program in packages/usr/sbin/*-wlm; do ln -s "${program##*/}" "${program%-wlm}"; done
@@ -51,9 +52,11 @@ SelectType=select/cons_tres
 SelectTypeParameters=CR_CPU
 SlurmdParameters=config_overrides
 MailProg=/bin/true
-NodeName=bench NodeAddr=127.0.0.1 CPUs=1
+NodeName=bench NodeAddr=127.0.0.1 CPUs=1 Gres=gpu:1
+GresTypes=gpu
 PartitionName=all Nodes=bench Default=YES
 END
+    echo 'Name=gpu File=/dev/full' >gres.conf
     # Slurm resolves no address on a host that only has loopback.
     ip link add bench type veth peer name peer
     ip address add 10.77.0.1/24 dev bench
@@ -74,7 +77,7 @@ start_queues() {
     directory=$(mktemp -d)
     (($$ == 1)) || { echo "This needs a PID namespace of its own." >&2 && exit 2; }
     # In that namespace, these are only the benchmark's processes.
-    trap 'kill -9 -1 2>/dev/null; rm -rf "$directory"' EXIT
+    trap '{ kill -9 -1 || true; wait; } 2>/dev/null; rm -rf "$directory"' EXIT
     cd "$directory" || exit
     umask 077
     export HOME=$directory XDG_STATE_HOME=$directory XDG_RUNTIME_DIR=$directory TMPDIR=$directory TS_SOCKET=$directory/tsp.socket TS_MAXCONN=1000
@@ -100,6 +103,8 @@ stop_other_queues() {
 submit() {
     case $1 in
         CoreLink) "$CORELINK" run -d -- ./job "$1" ;;
+        CoreLink+Slurm) "$CORELINK" run -d -- ./job Slurm ;;
+        caller) on_caller "$CORELINK" run -d --node any -- ./job CoreLink ;;
         pueue) "$PROGRAMS/pueue/conda-forge/bin/pueue" add -- ./job "$1" ;;
         Slurm) sbatch -o /dev/null ./job "$1" ;;
         task-spooler) tsp ./job "$1" ;;
@@ -111,6 +116,8 @@ processes() {
     local roots=${daemons[$1]-} level
     case $1 in
         CoreLink) roots+=" $(pgrep -x corelink-runner)" ;;
+        CoreLink+Slurm) roots="${daemons[CoreLink]} ${daemons[Slurm]}" ;;
+        caller) roots+=" $(pgrep -x ssh)" ;;
         task-spooler) roots=$(pgrep -x tsp) ;;
     esac
     level=$(xargs <<<"$roots")
@@ -135,3 +142,18 @@ cpu() {
 
 # pss QUEUE: proportional memory in MiB.
 pss() { processes "$1" | sed 's|.*|/proc/&/smaps_rollup|' | xargs awk '/^Pss:/ { total += $2 } END { printf "%d", total / 1024 + 0.5 }'; }
+
+# compare WHAT VALUE UNIT REFERENCE-NAME REFERENCE
+compare() {
+    awk -v what="$1" -v value="$2" -v unit="$3" -v name="$4" -v reference="$5" \
+        'BEGIN { printf "%-48s %7.1f %-4s %5.2f times %s (%.1f %s)\n", what, value, unit, value / reference, name, reference, unit }'
+}
+
+# fill QUEUE COUNT: submits jobs, and prints the CPU time of each in milliseconds, for the submitter and all processes of the queue.
+fill() {
+    local before TIMEFORMAT='%3U %3S' submitter
+    before=$(cpu "$1")
+    submitter=$({ time for ((i = 0; i < $2; i++)); do submit "$1"; done; } 2>&1)
+    awk -v own="$submitter" -v others=$(($(cpu "$1") - before)) -v count="$2" \
+        'BEGIN { split(own, seconds); printf "%.1f", (1000 * (seconds[1] + seconds[2]) + others) / count }'
+}
