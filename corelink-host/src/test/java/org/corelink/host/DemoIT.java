@@ -176,6 +176,7 @@ class DemoIT {
         assertThat(piped("./corelink reserve --node sim-007 --for 1h"))
                 .contains("simulated")
                 .doesNotContain("ssh");
+        assertThat(piped("./corelink reserve --node sim-007 --for 1h --json")).contains("\"ssh\":\"ssh ");
         assertThat(piped("ss -Hltn").lines()).allMatch(line -> line.contains("127."));
 
         findFailureAndCancel(link(welcome));

@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         description =
                 "Covers the GPU driver, ports, the firewall, multicast and the clock. It also covers Docker if that is"
-                        + " installed and CoreLink isn't running without it.",
+                        + " installed and CoreLink isn't running without it, or with --no-gpu or --any-os.",
         footer = {"sudo corelink check --fix", "corelink check ws2"})
 final class CheckCommand extends HostCommand {
     /** Enough to install a package. */
@@ -181,8 +181,10 @@ final class CheckCommand extends HostCommand {
         HostFacts facts = context.host().facts(requirements, context.runner());
         boolean isRunning = heard.senders().stream().anyMatch(Sender::isOwn);
         HostFacts known = isRunning ? facts.withNode() : facts;
-        boolean isForContainer =
-                isFlagForm || (StatusCommand.isDockerInstalled(context) && !StatusCommand.isRunningOnHost(context));
+        boolean isForContainer = isFlagForm
+                || container.noGpu
+                || container.anyOs
+                || (StatusCommand.isDockerInstalled(context) && !StatusCommand.isRunningOnHost(context));
         List<Finding> findings = new ArrayList<>(
                 isForContainer
                         ? Prerequisites.forContainer(known, requirements)

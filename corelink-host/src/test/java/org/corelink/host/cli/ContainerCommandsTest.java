@@ -326,6 +326,14 @@ class ContainerCommandsTest {
     }
 
     @Test
+    void checkWithAnOptionForTheContainerNeedsDocker() {
+        runner.uninstall("docker");
+        assertThat(run(without(), "check")).isEqualTo(ExitCode.DONE);
+        assertThat(run(without(), "check", "--no-gpu")).isEqualTo(ExitCode.PREREQUISITE_MISSING);
+        assertThat(run(without(), "check", "--any-os")).isEqualTo(ExitCode.PREREQUISITE_MISSING);
+    }
+
+    @Test
     void checkForProgramsIsOneLineOfJson() {
         run(without(), "--check", "--json");
         assertThat(terminal.results)

@@ -28,6 +28,11 @@ public final class RecordingRunner implements ProgramRunner {
         return this;
     }
 
+    /** Removes all answers of this program. */
+    public void uninstall(String program) {
+        answers.keySet().removeIf(start -> start.startsWith(program));
+    }
+
     /** What of {@link #commands} begins with {@code start}. */
     public List<String> commandsOf(String start) {
         return commands.stream().filter(command -> command.startsWith(start)).toList();

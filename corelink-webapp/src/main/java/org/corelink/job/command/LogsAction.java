@@ -74,6 +74,9 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         String note = Objects.requireNonNull(record.command()).note();
         if (record.start() == null && !note.isEmpty()) {
             steps.warn(note);
+        } else if (record.start() == null && record.result() != null) {
+            steps.warn(jobs.name(id) + " ended in the queue. Result: "
+                    + record.result().describe() + ".");
         }
         if (!record.isOver()) {
             // At its end, the log gets them.

@@ -188,7 +188,7 @@ final class ReserveAction {
     private static String json(HeldGpus held) {
         return JsonFields.toText(json -> {
             held.write(json);
-            json.text("ssh", held.node().state().simulated() ? null : NodeNames.ssh(held.node()))
+            json.text("ssh", NodeNames.ssh(held.node()))
                     .object(
                             "environment",
                             variables -> HeldGpus.environment(held.node(), held.gpus())
