@@ -216,8 +216,8 @@ debian_package() {
     done
     cp "$tree$home/share/systemd/"*.service "$tree/usr/lib/systemd/system"
     cp "$tree$home/share/systemd/corelink-runner.pam" "$tree/usr/lib/pam.d/corelink-runner"
+    # It's no conffile, which would stay after a removal. needrestart only reads /etc.
     cp "$tree$home/share/systemd/needrestart.conf" "$tree/etc/needrestart/conf.d/corelink.conf"
-    echo /etc/needrestart/conf.d/corelink.conf >"$tree/DEBIAN/conffiles"
     cp "$1/NOTICE" "$tree/usr/share/doc/corelink/copyright"
     install -m 0755 "$scripts"/{postinst,postrm,prerm} "$tree/DEBIAN"
     size=$(find "$tree" -type f -printf '%s\n' | awk '{ n += $1 } END { print int(n / 1024) }')

@@ -119,10 +119,11 @@ class ImageIT {
 
     @Test
     void podmanRunsTheSameLines() throws Exception {
-        // The sandbox has no systemd, and crun needs cgroups of a single version.
+        // The sandbox has no systemd, and crun needs cgroups of a single version. In a container, overlays can't be
+        // stacked.
         String podman =
                 "podman --root ~/storage --runroot ~/run --runtime runc --cgroup-manager cgroupfs --events-backend"
-                        + " none ";
+                        + " none --storage-driver vfs ";
         try {
             succeed(documented("docker load")
                     .replace("docker ", podman)

@@ -67,7 +67,7 @@ class PackageUpgradeIT {
         program "$work/2/deb/DEBIAN/preinst" 'exit 1'
         dpkg-deb -Zgzip --build "$work/2/deb" "$work/preinst.deb"
         sed -i 's/^Package: .*/Package: other\\nBreaks: corelink/' "$work/2/deb/DEBIAN/control"
-        rm -r "$work/2/deb/opt" "$work"/2/deb/{usr,etc} "$work"/2/deb/DEBIAN/{conffiles,prerm,postrm,postinst}
+        rm -r "$work/2/deb/opt" "$work"/2/deb/{usr,etc} "$work"/2/deb/DEBIAN/{prerm,postrm,postinst}
         dpkg-deb -Zgzip --build "$work/2/deb" "$work/other.deb"
         """;
 
