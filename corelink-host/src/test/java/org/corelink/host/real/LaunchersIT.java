@@ -313,8 +313,8 @@ class LaunchersIT {
         spawn(
                 "jupyter",
                 "1G",
-                "corelink run -n 2 -- bash -c 'for gpu in 2 3; do python %s/step.py $gpu & done; wait; exit 3'"
-                        .formatted(SCRIPTS));
+                "corelink run -n 2 -- bash -c 'for gpu in ${CUDA_VISIBLE_DEVICES/,/ }; do python " + SCRIPTS
+                        + "/step.py $gpu & done; wait; exit 3'");
         log.await("step.py", job -> job.get("gpus").size() == 2);
         trigger("step.py");
         assertThat(report("step.py", log.awaitEnd("step.py"))).isEqualTo("running, failed (exit code 3)");
