@@ -38,6 +38,8 @@ class DocumentedLinesIT {
             Map.entry("--logs", DetachedRunIT.class),
             Map.entry("--wait", DetachedRunIT.class),
             Map.entry("--kill", DetachedRunIT.class),
+            Map.entry("--rerun", JobFileIT.class),
+            Map.entry("--demo", DemoIT.class),
             Map.entry("--encrypt", LiveEncryptionIT.class),
             Map.entry("--evict", SealedClusterIT.class),
             Map.entry("--rotate-keys", KeyRotationIT.class));
@@ -46,6 +48,7 @@ class DocumentedLinesIT {
     private static final Map<String, String> ADMIN_OUTPUT = Map.of(
             "--login", "/login#", "--drain", "maintenance", "--undrain", "in service", "--gpu-report", "no GPUs");
 
+    private static final String CONTAINER_CHECK = "./corelink container check";
     private static final String MACHINE = "ws1";
 
     private static LanOfNodes lan;
@@ -86,6 +89,7 @@ class DocumentedLinesIT {
                         // It needs a clone. The tests on systemd hosts install what its function packs.
                         || option(line).equals("--package")
                         || ADMIN_OUTPUT.containsKey(option(line))
+                        || line.equals(CONTAINER_CHECK)
                         || isOnPort(line)
                         || List.of(
                                         "--nodes",
@@ -200,11 +204,11 @@ class DocumentedLinesIT {
 
     @Test
     void linesThatNeedNoConsoleTellWhatTheyShould() throws Exception {
-        assertThat(flagForms()).contains("corelink --version", "./corelink --check");
+        assertThat(lines()).contains("corelink --version", CONTAINER_CHECK);
         assertThat(run("./corelink --help")).contains("Examples:").endsWith("\n0");
         assertThat(run("corelink --version")).startsWith("CoreLink ").endsWith("\n0");
         // Whether this node has all is not said.
-        assertThat(run("./corelink --check")).contains("Docker", "Disk").containsPattern("\n[03]$");
+        assertThat(run(CONTAINER_CHECK)).contains("Docker", "Disk").containsPattern("\n[03]$");
     }
 
     @Test
