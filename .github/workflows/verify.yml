@@ -27,9 +27,17 @@ jobs:
     # The suites install Debian's packages, and create namespaces, mounts and cgroups.
     container:
       image: debian:12
-      # Without --init, nothing collects orphaned processes, and tests would wait for them forever.
-      options: --privileged --cgroupns=host --init
+      # Without --init, nothing collects orphaned processes, and tests would wait for them forever. In the host's cgroup namespace,
+      # CoreLink would attribute the tests' processes to this container.
+      options: --privileged --cgroupns=private --init
     steps:
+      # A cgroup can only pass its controllers on while it has no processes.
+      - name: Give the test hosts all cgroup controllers
+        run: |
+          cd /sys/fs/cgroup
+          mkdir job
+          while read -r pid <cgroup.procs; do echo "$pid" >job/cgroup.procs; done
+          sed -E 's/[a-z_]+/+&/g' cgroup.controllers >cgroup.subtree_control
       - run: apt-get update && apt-get install -y git ca-certificates curl bzip2
       - uses: actions/checkout@v4
         with:
