@@ -174,7 +174,7 @@ class DetachedRunIT {
                 .endsWith("\n2");
         assertThat(node.as(BEN, "corelink kill --yes queued")).isEqualTo("Cancelled " + own + " (true).\n0");
         assertThat(node.as(BEN, "corelink wait " + own)).endsWith("cancelled\n125");
-        assertThat(node.as(BEN, "corelink logs " + own)).endsWith("ended in the queue. Result: cancelled.\n0");
+        assertThat(node.as(BEN, "corelink logs " + own)).endsWith("was cancelled while it was queued.\n0");
         assertThat(node.as("0", "cat " + host.data() + "/data/*/audit.log"))
                 .containsPattern("kill-job .*user=\"" + BEN + "\".*refused: forbidden")
                 .containsPattern("kill-job .*result=\"cancelled\" job=\"" + own);

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.JobResult;
 import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
@@ -74,9 +75,10 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         String note = Objects.requireNonNull(record.command()).note();
         if (record.start() == null && !note.isEmpty()) {
             steps.warn(note);
-        } else if (record.start() == null && record.result() != null) {
-            steps.warn(jobs.name(id) + " ended in the queue. Result: "
-                    + record.result().describe() + ".");
+        } else if (record.start() == null
+                && record.result() != null
+                && record.result().cause() == JobResult.Cause.CANCELLED) {
+            steps.warn(jobs.name(id) + " was cancelled while it was queued.");
         }
         if (!record.isOver()) {
             // At its end, the log gets them.
