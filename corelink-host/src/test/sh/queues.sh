@@ -5,6 +5,7 @@ readonly QUEUES=(CoreLink pueue Slurm task-spooler)
 declare -A daemons
 
 # start_server [OPTION...]
+# shellcheck disable=SC2120 # Only benchmark-submit passes options.
 start_server() {
     LD_LIBRARY_PATH=$directory "$CORELINK" serve --port 8443 --interface lo --data "$directory/data" --hostname bench "$@" &>>"$directory/log" &
     daemons[CoreLink]=$!
