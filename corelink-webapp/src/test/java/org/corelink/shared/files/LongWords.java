@@ -23,6 +23,9 @@ public final class LongWords {
     /** Less can be a matter of the compiler. */
     private static final Duration NOTICEABLE = Duration.ofMillis(100);
 
+    /** New input can send compiled code back to the interpreter for a while. Only a quadratic reader is slow in every run. */
+    private static final int MAX_RUNS = 10;
+
     private LongWords() {}
 
     /**
@@ -61,11 +64,12 @@ public final class LongWords {
     public static void requireLinearTime(ThrowingConsumer<String> reader, String... texts) {
         for (String text : texts) {
             for (String part : PARTS) {
-                long usual = nanos(reader, text, part, SHORT);
-                long longer = nanos(reader, text, part, GROWTH * SHORT);
-                assertThat(longer)
-                        .as("time for " + text + " with " + part)
-                        .isLessThan(Math.max(NOTICEABLE.toNanos(), 4 * GROWTH * usual));
+                long limit = Math.max(NOTICEABLE.toNanos(), 4 * GROWTH * nanos(reader, text, part, SHORT));
+                long fastest = Long.MAX_VALUE;
+                for (int run = 0; run < MAX_RUNS && fastest >= limit; run++) {
+                    fastest = Math.min(fastest, nanos(reader, text, part, GROWTH * SHORT));
+                }
+                assertThat(fastest).as("time for %s with %s", text, part).isLessThan(limit);
             }
             long _ = nanos(reader, text, PARTS.getFirst(), LENGTHS.getLast());
         }
