@@ -35,9 +35,10 @@ class KeyboardKillIT {
                 console.nvidiaSmi().set("machine", node.toTables());
                 browser.signIn("about.xhtml", account);
                 browser.open(browser.withIds("machine.xhtml?id={" + TestingConsole.NAME + "}"));
+                String use = account.name() + ": sleep (" + TestingConsole.NAME + "/1)";
                 browser.await(
                         "who uses GPU 0",
-                        () -> text(browser, "[data-gpu='0'] .use").equals(account.name() + ": sleep"));
+                        () -> text(browser, "[data-gpu='0'] .use").equals(use));
                 Keyboard keyboard = new Keyboard(browser);
                 keyboard.press(Keys.TAB, Keys.ENTER);
                 assertThat(keyboard.focused()).isEqualTo("GPU 0");
