@@ -63,14 +63,16 @@ final class LiveForms implements PerRequestBroadcastFilter {
         }
     }
 
-    /** Number of pages that only get the number of alerts. */
-    int onlyAlerts() {
-        return onlyAlerts.size();
+    boolean isAlertsPage(String uuid) {
+        return onlyAlerts.contains(uuid);
     }
 
-    /** Number of Jobs pages. */
-    int onlyJobs() {
-        return onlyJobs.size();
+    boolean isJobsPage(String uuid) {
+        return onlyJobs.contains(uuid);
+    }
+
+    boolean isClusterPage(String uuid) {
+        return !isAlertsPage(uuid) && !isJobsPage(uuid);
     }
 
     /** The library has greeted the page, which gets all messages from now on. */
@@ -133,9 +135,9 @@ final class LiveForms implements PerRequestBroadcastFilter {
     /** A {@link LiveMessage} is for cluster pages, a single form for Jobs pages, and text is the number of alerts. */
     private boolean isFor(String uuid, Object message) {
         return switch (message) {
-            case LiveMessage _ -> !onlyAlerts.contains(uuid) && !onlyJobs.contains(uuid);
-            case LiveMessage.Form _ -> onlyJobs.contains(uuid);
-            default -> onlyAlerts.contains(uuid);
+            case LiveMessage _ -> isClusterPage(uuid);
+            case LiveMessage.Form _ -> isJobsPage(uuid);
+            default -> isAlertsPage(uuid);
         };
     }
 

@@ -167,10 +167,19 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel,
 
     @Override
     public int clients() {
+        return count(forms::isClusterPage);
+    }
+
+    /** Only the broadcaster knows which pages are open. The library doesn't report every page that leaves. */
+    private int count(Predicate<String> hasId) {
         Broadcaster open = broadcaster;
-        return open == null
-                ? 0
-                : Math.max(0, open.getAtmosphereResources().size() - forms.onlyAlerts() - forms.onlyJobs());
+        if (open == null) {
+            return 0;
+        }
+        return (int) open.getAtmosphereResources().stream()
+                .map(AtmosphereResource::uuid)
+                .filter(hasId)
+                .count();
     }
 
     @Override
@@ -196,14 +205,14 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel,
     @Override
     public void showAlerts(IntSupplier count) {
         Broadcaster open = broadcaster;
-        if (open != null && forms.onlyAlerts() > 0) {
+        if (open != null && count(forms::isAlertsPage) > 0) {
             var _ = open.broadcast(Integer.toString(count.getAsInt()));
         }
     }
 
     @Override
     public boolean hasJobPages() {
-        return forms.onlyJobs() > 0;
+        return count(forms::isJobsPage) > 0;
     }
 
     @Override

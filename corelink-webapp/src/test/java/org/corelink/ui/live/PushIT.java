@@ -145,6 +145,20 @@ class PushIT extends SharedConsole {
         }
     }
 
+    @Test
+    void pagesThatLeftWithoutNoticeDoNotStopTheUpdatesOfOthers() throws Exception {
+        try (ConsoleClient client = signedIn()) {
+            for (String part : List.of("alerts", "jobs", "alerts")) {
+                String poll = LiveSocket.query("long-polling", LiveSocket.firstPoll(client));
+                assertThat(client.get(poll + "&of=" + part).statusCode()).isEqualTo(200);
+            }
+            try (LiveSocket socket = LiveSocket.open(client)) {
+                ReceivedUpdate first = socket.next();
+                assertThat(socket.next().to()).isGreaterThanOrEqualTo(first.to());
+            }
+        }
+    }
+
     /** The connection of the first one was lost, or its end is still under way. */
     @Test
     void secondPollOfAPageIsAnsweredBesideTheFirst() throws Exception {
