@@ -7,8 +7,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** Ports for the servers of a test, also for one that starts a second time. */
 public final class FreePorts {
-    /** Below the ports that the kernel gives to connections at any time. Test runs at the same time start at different ones. */
-    private static final int FIRST = 10_000;
+    /**
+     * Above 10080, the highest port that browsers refuse, and below the ports that the kernel gives to connections at any time.
+     * Test runs at the same time start at different ones.
+     */
+    private static final int FIRST = 10_100;
 
     private static final int PAIRS = 10_000;
 
