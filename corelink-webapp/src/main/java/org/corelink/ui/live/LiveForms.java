@@ -1,9 +1,11 @@
 package org.corelink.ui.live;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.atmosphere.cpr.AtmosphereResource;
 import org.atmosphere.cpr.AtmosphereResource.TRANSPORT;
 import org.atmosphere.cpr.PerRequestBroadcastFilter;
@@ -24,82 +26,86 @@ final class LiveForms implements PerRequestBroadcastFilter {
     /** The parameter with the part of the cluster that a page shows; without it, the page gets everything. */
     static final String PART = "of";
 
-    /** Its value for pages that only get the number of alerts. */
-    private static final String ALERTS = "alerts";
-
     /** Its value for pages that only get the cells of the list of nodes. */
     static final String NODES = "nodes";
 
-    /** Its value for Jobs pages. */
-    private static final String JOBS = "jobs";
+    enum Part {
+        EVERYTHING,
+        NODE_LIST,
+        ALERT_COUNT,
+        JOBS;
 
-    /** How many messages wait for each page whose channel stays open, by its id. */
-    private final Map<String, AtomicInteger> waiting = new ConcurrentHashMap<>();
+        boolean isOfCluster() {
+            return this == EVERYTHING || this == NODE_LIST;
+        }
+    }
 
-    /** Ids of the pages that only get the number of alerts. */
-    private final Set<String> onlyAlerts = ConcurrentHashMap.newKeySet();
+    /** One request of a page. Each long poll is a new one. */
+    private static final class Connection {
+        final Part part;
 
-    /** Ids of the pages that only get the cells of the list of nodes. */
-    private final Set<String> onlyNodes = ConcurrentHashMap.newKeySet();
+        /** Whether it stays open. Only then are its messages counted here; Atmosphere's cache counts those of long polls. */
+        final boolean isStream;
 
-    /** Ids of the Jobs pages. */
-    private final Set<String> onlyJobs = ConcurrentHashMap.newKeySet();
+        final AtomicInteger waiting = new AtomicInteger(MAX_WAITING);
+        volatile boolean isGreeted;
 
-    /**
-     * Begins to count for a page whose channel stays open. It gets nothing until {@link #onGreeted}: a page takes the first
-     * text for the library's greeting. Those of long polls are counted by Atmosphere's cache.
-     */
+        Connection(Part part, boolean isStream) {
+            this.part = part;
+            this.isStream = isStream;
+        }
+    }
+
+    /** By the ID of the page. */
+    private final Map<String, Connection> connections = new ConcurrentHashMap<>();
+
+    /** A stream gets nothing until {@link #onGreeted}: a page takes the first text for the library's greeting. */
     void onOpen(AtmosphereResource page) {
-        String part = page.getRequest().getParameter(PART);
-        if (ALERTS.equals(part)) {
-            onlyAlerts.add(page.uuid());
-        } else if (NODES.equals(part)) {
-            onlyNodes.add(page.uuid());
-        } else if (JOBS.equals(part) && !LiveHandler.isDisplay(page.getRequest())) {
-            onlyJobs.add(page.uuid());
-        }
-        if (isStream(page)) {
-            waiting.put(page.uuid(), new AtomicInteger(MAX_WAITING));
-        }
+        Part part =
+                switch (page.getRequest().getParameter(PART)) {
+                    case "alerts" -> Part.ALERT_COUNT;
+                    case NODES -> Part.NODE_LIST;
+                    case "jobs" -> LiveHandler.isDisplay(page.getRequest()) ? Part.EVERYTHING : Part.JOBS;
+                    case null, default -> Part.EVERYTHING;
+                };
+        boolean isStream = page.transport() == TRANSPORT.WEBSOCKET || page.transport() == TRANSPORT.SSE;
+        connections.put(page.uuid(), new Connection(part, isStream));
     }
 
-    boolean isAlertsPage(String uuid) {
-        return onlyAlerts.contains(uuid);
-    }
-
-    boolean isJobsPage(String uuid) {
-        return onlyJobs.contains(uuid);
-    }
-
-    boolean isClusterPage(String uuid) {
-        return !isAlertsPage(uuid) && !isJobsPage(uuid);
+    Part partOf(AtmosphereResource page) {
+        Connection connection = connections.get(page.uuid());
+        return connection == null ? Part.EVERYTHING : connection.part;
     }
 
     /** The library has greeted the page, which gets all messages from now on. */
     void onGreeted(AtmosphereResource page) {
-        AtomicInteger count = waiting.get(page.uuid());
-        if (count != null) {
-            count.set(0);
+        Connection connection = connections.get(page.uuid());
+        if (connection != null) {
+            connection.waiting.set(0);
+            connection.isGreeted = true;
         }
     }
 
     /** Whether a page has a channel that stays open. */
     boolean isStream(String uuid) {
-        return waiting.containsKey(uuid);
+        Connection connection = connections.get(uuid);
+        return connection != null && connection.isStream;
     }
 
     void onWritten(AtmosphereResource page) {
-        AtomicInteger count = waiting.get(page.uuid());
-        if (count != null) {
-            count.getAndUpdate(LiveForms::oneLess);
+        Connection connection = connections.get(page.uuid());
+        if (connection != null) {
+            connection.waiting.getAndUpdate(LiveForms::oneLess);
         }
     }
 
-    void onGone(AtmosphereResource page) {
-        waiting.remove(page.uuid());
-        onlyAlerts.remove(page.uuid());
-        onlyNodes.remove(page.uuid());
-        onlyJobs.remove(page.uuid());
+    /** Forgets all pages but the open ones. The library doesn't report every page that leaves. */
+    void retain(Supplier<Collection<AtmosphereResource>> openPages) {
+        // Copied first, so that a page that connects meanwhile is kept.
+        Map<String, Connection> gone = new HashMap<>(connections);
+        gone.values().removeIf(connection -> !connection.isGreeted);
+        openPages.get().forEach(page -> gone.remove(page.uuid()));
+        gone.forEach(connections::remove);
     }
 
     /** Every broadcast is a message for some page. */
@@ -110,20 +116,22 @@ final class LiveForms implements PerRequestBroadcastFilter {
 
     @Override
     public BroadcastAction filter(String channel, AtmosphereResource page, Object original, Object message) {
-        if (!isFor(page.uuid(), message)) {
+        Part part = partOf(page);
+        if (!isFor(part, message)) {
             return new BroadcastAction(BroadcastAction.ACTION.ABORT, message, original);
         }
         if (!(message instanceof LiveMessage || message instanceof LiveMessage.Form)) {
             return passed(original, message);
         }
-        AtomicInteger count = waiting.get(page.uuid());
-        boolean isFull = count != null && count.getAndUpdate(LiveForms::oneMore) >= MAX_WAITING;
+        Connection connection = connections.get(page.uuid());
+        boolean isFull = connection != null
+                && connection.isStream
+                && connection.waiting.getAndUpdate(LiveForms::oneMore) >= MAX_WAITING;
         if (isFull || isGone(page)) {
             return new BroadcastAction(BroadcastAction.ACTION.ABORT, message, original);
         }
-        LiveMessage.Form form = message instanceof LiveMessage live
-                ? live.form(onlyNodes.contains(page.uuid()))
-                : (LiveMessage.Form) message;
+        LiveMessage.Form form =
+                message instanceof LiveMessage live ? live.form(part == Part.NODE_LIST) : (LiveMessage.Form) message;
         if (page.transport() != TRANSPORT.WEBSOCKET) {
             return passed(original, form.text());
         }
@@ -133,11 +141,11 @@ final class LiveForms implements PerRequestBroadcastFilter {
     }
 
     /** A {@link LiveMessage} is for cluster pages, a single form for Jobs pages, and text is the number of alerts. */
-    private boolean isFor(String uuid, Object message) {
+    private static boolean isFor(Part part, Object message) {
         return switch (message) {
-            case LiveMessage _ -> isClusterPage(uuid);
-            case LiveMessage.Form _ -> isJobsPage(uuid);
-            default -> isAlertsPage(uuid);
+            case LiveMessage _ -> part.isOfCluster();
+            case LiveMessage.Form _ -> part == Part.JOBS;
+            default -> part == Part.ALERT_COUNT;
         };
     }
 
@@ -163,13 +171,8 @@ final class LiveForms implements PerRequestBroadcastFilter {
             return false;
         } catch (IllegalStateException e) {
             LOG.log(System.Logger.Level.DEBUG, "A browser disconnected", e);
-            onGone(page);
             page.removeFromAllBroadcasters();
             return true;
         }
-    }
-
-    private static boolean isStream(AtmosphereResource page) {
-        return page.transport() == TRANSPORT.WEBSOCKET || page.transport() == TRANSPORT.SSE;
     }
 }

@@ -7,7 +7,6 @@ import java.util.function.Predicate;
 import org.atmosphere.cpr.AtmosphereResource;
 import org.atmosphere.cpr.AtmosphereResource.TRANSPORT;
 import org.atmosphere.cpr.AtmosphereResourceEvent;
-import org.atmosphere.cpr.AtmosphereResourceEventListenerAdapter;
 import org.atmosphere.handler.AbstractReflectorAtmosphereHandler;
 import org.corelink.auth.SecureCookie;
 import org.corelink.shared.Impure;
@@ -65,7 +64,6 @@ final class LiveHandler extends AbstractReflectorAtmosphereHandler {
             page.getResponse().setContentType(UNCOMPRESSED);
         }
         forms.onOpen(page);
-        page.addEventListener(new Forget());
         page.suspend(isPoll ? LONGEST_POLL_MS : -1);
         forms.onGreeted(page);
         onOpened.run();
@@ -140,18 +138,5 @@ final class LiveHandler extends AbstractReflectorAtmosphereHandler {
     @Override
     public void destroy() {
         // Nothing is held.
-    }
-
-    /** A page that is gone is not counted any more. */
-    private final class Forget extends AtmosphereResourceEventListenerAdapter {
-        @Override
-        public void onDisconnect(AtmosphereResourceEvent event) {
-            forms.onGone(event.getResource());
-        }
-
-        @Override
-        public void onClose(AtmosphereResourceEvent event) {
-            forms.onGone(event.getResource());
-        }
     }
 }

@@ -9,10 +9,12 @@ import jakarta.servlet.http.HttpSession;
 import jakarta.servlet.http.HttpSessionEvent;
 import jakarta.servlet.http.HttpSessionListener;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.atmosphere.client.TrackMessageSizeInterceptor;
 import org.atmosphere.cpr.ApplicationConfig;
 import org.atmosphere.cpr.AtmosphereFramework;
@@ -26,6 +28,7 @@ import org.corelink.auth.ConsoleCookies;
 import org.corelink.auth.SecureCookie;
 import org.corelink.shared.Impure;
 import org.corelink.ui.live.LiveBroadcaster.PollCache;
+import org.corelink.ui.live.LiveForms.Part;
 import org.corelink.ui.live.LivePush.LiveChannel;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +91,7 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel,
                 new LiveHandler(forms, cookie, displays, () -> onOpened.run()),
                 PATH,
                 List.of(new TrackMessageSizeInterceptor()));
-        framework.interceptor(new LostPages());
+        framework.interceptor(new LostPages(() -> forms.retain(this::openPages)));
         Broadcaster opened = framework.getBroadcasterFactory().lookup(PATH, true);
         PollCache cache = new PollCache(forms::isStream);
         cache.configure(framework.getAtmosphereConfig());
@@ -167,25 +170,27 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel,
 
     @Override
     public int clients() {
-        return count(forms::isClusterPage);
+        return (int) openParts().filter(Part::isOfCluster).count();
     }
 
-    /** Only the broadcaster knows which pages are open. The library doesn't report every page that leaves. */
-    private int count(Predicate<String> hasId) {
-        Broadcaster open = broadcaster;
-        if (open == null) {
-            return 0;
-        }
-        return (int) open.getAtmosphereResources().stream()
-                .map(AtmosphereResource::uuid)
-                .filter(hasId)
-                .count();
+    @Override
+    public boolean hasClients() {
+        return openParts().anyMatch(Part::isOfCluster);
     }
 
     @Override
     public boolean isOpen() {
+        return !openPages().isEmpty();
+    }
+
+    /** Only the broadcaster knows which pages are open. */
+    private Collection<AtmosphereResource> openPages() {
         Broadcaster open = broadcaster;
-        return open != null && !open.getAtmosphereResources().isEmpty();
+        return open == null ? List.of() : open.getAtmosphereResources();
+    }
+
+    private Stream<Part> openParts() {
+        return openPages().stream().map(forms::partOf);
     }
 
     @Override
@@ -205,14 +210,14 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel,
     @Override
     public void showAlerts(IntSupplier count) {
         Broadcaster open = broadcaster;
-        if (open != null && count(forms::isAlertsPage) > 0) {
+        if (open != null && openParts().anyMatch(Part.ALERT_COUNT::equals)) {
             var _ = open.broadcast(Integer.toString(count.getAsInt()));
         }
     }
 
     @Override
     public boolean hasJobPages() {
-        return count(forms::isJobsPage) > 0;
+        return openParts().anyMatch(Part.JOBS::equals);
     }
 
     @Override
@@ -226,11 +231,7 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel,
     /** Closes what is open in a session. Any thread. */
     public void closeAllOf(HttpSession session) {
         LiveHandler.markEnded(session);
-        Broadcaster open = broadcaster;
-        if (open == null) {
-            return;
-        }
-        for (AtmosphereResource resource : open.getAtmosphereResources()) {
+        for (AtmosphereResource resource : openPages()) {
             if (session.equals(LiveHandler.sessionOf(resource))) {
                 close(resource);
             }

@@ -7,14 +7,20 @@ import org.atmosphere.cpr.AtmosphereResource;
 import org.atmosphere.interceptor.IdleResourceInterceptor;
 import org.corelink.shared.Impure;
 
-/** Closes channels that accept no messages, as the library does. Its timer only runs while pages are open. */
+/** Closes channels that accept no messages, as the library does, and forgets closed ones. Its timer only runs while pages are open. */
 @Impure
 final class LostPages extends IdleResourceInterceptor {
     private static final long OFF = -1;
 
+    private final Runnable forgetClosedPages;
+
     private long limitMillis = OFF;
     private boolean hasNewPage;
     private BooleanSupplier isEmpty = () -> true;
+
+    LostPages(Runnable forgetClosedPages) {
+        this.forgetClosedPages = forgetClosedPages;
+    }
 
     @Override
     public synchronized void configure(AtmosphereConfig config) {
@@ -43,5 +49,6 @@ final class LostPages extends IdleResourceInterceptor {
         }
         // Without the lock, because closing a channel can take long.
         super.idleResources();
+        forgetClosedPages.run();
     }
 }

@@ -10,6 +10,7 @@ import org.atmosphere.cpr.AtmosphereRequest;
 import org.atmosphere.cpr.AtmosphereResource;
 import org.atmosphere.cpr.AtmosphereResource.TRANSPORT;
 import org.atmosphere.cpr.BroadcastFilter.BroadcastAction;
+import org.corelink.ui.live.LiveForms.Part;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,7 @@ class LiveFormsTest {
         AtmosphereResource page = page("page", TRANSPORT.WEBSOCKET, "nodes");
         open(page);
         assertThat(given(page).message()).isSameAs(message.form(true).bytes());
-        forms.onGone(page);
+        forms.retain(List::of);
         assertThat(given(page).message()).isSameAs(message.form(false).bytes());
     }
 
@@ -91,6 +92,39 @@ class LiveFormsTest {
         assertThat(isGiven(page)).isFalse();
         forms.onGreeted(page);
         assertThat(isGiven(page)).isTrue();
+    }
+
+    @Test
+    void pagesThatLeftUnreportedAreForgotten() {
+        AtmosphereResource staying = page("staying", TRANSPORT.WEBSOCKET, "jobs");
+        AtmosphereResource stream = page("stream", TRANSPORT.SSE, "nodes");
+        AtmosphereResource poll = page("poll", TRANSPORT.LONG_POLLING, "alerts");
+        List.of(staying, stream, poll).forEach(this::open);
+
+        forms.retain(() -> List.of(staying));
+
+        assertThat(List.of(staying, stream, poll))
+                .map(forms::partOf)
+                .containsExactly(Part.JOBS, Part.EVERYTHING, Part.EVERYTHING);
+        assertThat(forms.isStream("stream")).isFalse();
+    }
+
+    @Test
+    void pagesThatConnectDuringTheCleanupAreKept() {
+        AtmosphereResource notYetListed = page("early", TRANSPORT.WEBSOCKET, "jobs");
+        AtmosphereResource late = page("late", TRANSPORT.SSE, "jobs");
+        AtmosphereResource pollingAgain = page("poll", TRANSPORT.LONG_POLLING, "jobs");
+        open(pollingAgain);
+        forms.onOpen(notYetListed);
+
+        forms.retain(() -> {
+            forms.onGreeted(notYetListed);
+            open(late);
+            open(pollingAgain);
+            return List.of();
+        });
+
+        assertThat(List.of(notYetListed, late, pollingAgain)).map(forms::partOf).containsOnly(Part.JOBS);
     }
 
     @Test

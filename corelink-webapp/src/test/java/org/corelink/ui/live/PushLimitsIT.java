@@ -24,6 +24,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How long the push channel waits for a page, and keeps for it what it has not fetched. */
 class PushLimitsIT {
@@ -95,6 +97,24 @@ class PushLimitsIT {
                 assertThat(cache.activeClients()).isEmpty();
             });
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"websocket", "sse"})
+    void closedStreamIsForgotten(String transport) throws Exception {
+        LiveForms forms = PushInternals.channel(push).getBroadcasterConfig().filters().stream()
+                .filter(LiveForms.class::isInstance)
+                .map(LiveForms.class::cast)
+                .findFirst()
+                .orElseThrow();
+        eventually(() -> assertThat(pages()).isEmpty());
+        String id;
+        try (SSLSocket _ = open(Target.signedIn(push.port(), "viewer", PASSWORD), transport, 64 * 1024)) {
+            eventually(() -> assertThat(pages()).hasSize(1));
+            id = pages().getFirst().uuid();
+            assertThat(forms.isStream(id)).isTrue();
+        }
+        eventually(() -> assertThat(forms.isStream(id)).isFalse());
     }
 
     private static ConsoleClient signedIn() throws Exception {
