@@ -174,9 +174,11 @@ class JobResultsIT {
         assertThat(node.as(BEN, "corelink wait $(corelink run -d true)")).endsWith("\n0");
         assertThat(node.as("0", "corelink jobs -q failed name=bad | wc -l")).isEqualTo("3\n0");
         node.as(ANNA, "corelink run --search gpu=1 -- true");
-        eventually(() -> assertThat(node.as("0", "corelink jobs queued"))
-                .as(node.as("0", "corelink jobs --json").replace("%", "%%"))
-                .contains("paused", "1 queued"));
+        try {
+            eventually(() -> assertThat(node.as("0", "corelink jobs queued")).contains("paused", "1 queued"));
+        } catch (AssertionError e) {
+            throw new AssertionError("All jobs: " + node.as("0", "corelink jobs --json"), e);
+        }
         node.as(ANNA, "corelink kill --yes queued; corelink run --search gpu=1 -- true");
     }
 
