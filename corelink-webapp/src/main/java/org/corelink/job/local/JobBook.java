@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.corelink.job.Exit;
 import org.corelink.job.JobLabels;
@@ -176,6 +177,13 @@ final class JobBook {
             }
             interrupted.clear();
         }
+    }
+
+    boolean hasSlurmJobBefore(String id, Instant time) {
+        Predicate<JobRecord> matches =
+                job -> job.labels().slurmJob().equals(id) && job.begin().isBefore(time);
+        return interrupted.stream().map(Entry::job).anyMatch(matches)
+                || !records.select(matches).isEmpty();
     }
 
     NodeJobs records() {

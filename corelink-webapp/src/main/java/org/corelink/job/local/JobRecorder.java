@@ -59,6 +59,7 @@ public final class JobRecorder implements AutoCloseable {
     private final LocalJobs launchers;
     private final JobBook book;
     private final StoredJobs stored;
+    private final StaleAllocations stale;
     private final Map<OpenJob, ResultQuery> queries = new HashMap<>();
 
     /** The launchers that belong to a record. */
@@ -84,6 +85,7 @@ public final class JobRecorder implements AutoCloseable {
         launchers = new LocalJobs(host);
         book = new JobBook(data, host.boot(), last);
         stored = new StoredJobs(this, book, clock);
+        stale = new StaleAllocations(host, book);
         book.restored().forEach(this::resume);
         book.records()
                 .select(job -> job.labels().isSlurmJob()
@@ -389,8 +391,10 @@ public final class JobRecorder implements AutoCloseable {
         GpuConflicts.find(book.active(), node.gpus());
         outlived.values().removeIf(time -> time.plus(OUTLIVED_MEMORY).isBefore(now.time()));
         measure(node, seconds > MAX_SAMPLE_SECONDS ? 0 : seconds);
-        if (!slurm.isEmpty()) {
-            allocations.retainAll(slurm.stream().map(Reservation::jobId).toList());
+        List<String> listed = slurm.stream().map(Reservation::jobId).toList();
+        stale.retain(listed);
+        if (!listed.isEmpty()) {
+            allocations.retainAll(listed);
         }
     }
 
@@ -438,6 +442,9 @@ public final class JobRecorder implements AutoCloseable {
     }
 
     private void onAllocation(Reservation allocation, Tick now) {
+        if (!allocations.contains(allocation.jobId()) && stale.contains(allocation.jobId(), now)) {
+            return;
+        }
         // The job's processes can be seen before Slurm is asked.
         book.open().stream()
                 .filter(job ->

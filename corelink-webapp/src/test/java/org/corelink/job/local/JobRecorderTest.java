@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -420,6 +421,57 @@ class JobRecorderTest {
         assertThat(job().labels())
                 .extracting(JobLabels::name, JobLabels::slurmJob)
                 .containsExactly("train.py", "12");
+    }
+
+    private void allocate(Instant start) {
+        node.allocations.add(Reservation.ofSlurm(List.of(1), "anna", null, "12"));
+        node.slurm.put("12", new SlurmStatus("RUNNING", "train", START, start, null, null));
+        pass(3);
+    }
+
+    private void cutPowerDuringSlurmJob() {
+        allocate(START);
+        node.recorder.store();
+        second += 600;
+        node.boot(second, PreviousBoot.End.POWER);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "a server restart", "another boot", "a silent controller", "an unknown cause"})
+    void slurmJobThatIsStillListedAfterAPowerCutHasOneRecord(String complication) {
+        cutPowerDuringSlurmJob();
+        switch (complication) {
+            case "a server restart" -> {
+                pass(300);
+                node.stopServer();
+                node.startServer();
+            }
+            case "another boot" -> {
+                pass(3);
+                second += 600;
+                node.boot(second, PreviousBoot.End.POWER);
+            }
+            case "a silent controller" -> node.slurm.clear();
+            case "an unknown cause" -> node.previousBoot = null;
+            default -> {}
+        }
+        pass(200);
+
+        assertThat(result().isLost()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void slurmJobThatIsRequeuedAfterAPowerCutGetsASecondRecord(boolean wasStillListed) {
+        cutPowerDuringSlurmJob();
+        if (wasStillListed) {
+            pass(10);
+        }
+        node.allocations.clear();
+        pass(120);
+        allocate(node.now());
+
+        assertThat(node.records()).map(JobRecord::isOver).containsExactly(true, false);
     }
 
     @Test
