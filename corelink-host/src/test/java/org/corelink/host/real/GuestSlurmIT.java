@@ -5,16 +5,19 @@ import static org.corelink.host.real.RealHost.await;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.corelink.testing.NeedsRoot;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Slurm with cgroup v2 and constrained devices on Linux 6.1, where a job's GPUs have other numbers than on the node. */
 @NeedsRoot
 @Prerequisites("guest")
+@Timeout(value = 40, unit = TimeUnit.MINUTES)
 class GuestSlurmIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -9,15 +9,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.corelink.testing.NeedsRoot;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two users' sweeps on Linux 6.1, through an OOM kill, a planned reboot and a power cut. After they have logged out, only root logs in. */
 @NeedsRoot
 @Prerequisites("guest")
+@Timeout(value = 40, unit = TimeUnit.MINUTES)
 class GuestSweepIT {
     private static final int JOBS = 30;
     private static final List<String> USERS = List.of("anna", "ben");
