@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.corelink.testing.NeedsBrowser;
 import org.corelink.testing.NeedsRoot;
@@ -21,12 +22,14 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The service on a kernel as old as Ubuntu's, with cgroup v2. Each job is one of anna, started over SSH. */
 @NeedsRoot
 @NeedsBrowser
 @Prerequisites("guest")
+@Timeout(value = 40, unit = TimeUnit.MINUTES)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class GuestKernelIT {
     private static final String BOOT_ID = "cat /proc/sys/kernel/random/boot_id";
