@@ -36,6 +36,15 @@ class GuestSweepIT {
         until read -r limit </srv/limit && [ "$1" -le "$limit" ]; do sleep 2; done
         """;
 
+    /** Shows why the sweeps don't advance. */
+    private static final String STATE = """
+        corelink jobs --all --long
+        tail -n 20 /home/*/starts /sys/fs/cgroup/user.slice/*/memory.events
+        ps -u anna,ben -o user,pid,stat,wchan:20,rss,args
+        journalctl --no-pager --boot --grep 'oom|OOM|[Cc]ore[Ll]ink' --lines 100
+        true
+        """;
+
     private RealHost host;
 
     @Test
@@ -115,10 +124,15 @@ class GuestSweepIT {
     private void runUpTo(int limit, String step) throws IOException {
         host.run("echo " + limit + " >/srv/limit; sync");
         int started = Math.min(2 * JOBS, 2 * limit + StandInGpus.COUNT);
-        await(
-                TIMEOUT,
-                () -> assertThat(starts("anna").size() + starts("ben").size()).isEqualTo(started));
-        await(TIMEOUT, () -> assertThat(jobs("running")).hasSize(started - 2 * limit));
+        try {
+            await(
+                    TIMEOUT,
+                    () -> assertThat(starts("anna").size() + starts("ben").size())
+                            .isEqualTo(started));
+            await(TIMEOUT, () -> assertThat(jobs("running")).hasSize(started - 2 * limit));
+        } catch (AssertionError e) {
+            throw new AssertionError(step + ":\n" + host.run(STATE), e);
+        }
         print(step);
     }
 
