@@ -41,7 +41,6 @@ class SitePictures {
 
     private static final List<PagesIT.Page> PAGES = List.of(
             new PagesIT.Page("node", "machine.xhtml?id={sim-002}", "#connection[data-state=live]"),
-            new PagesIT.Page("jobs", "jobs", "#connection[data-state=live]"),
             new PagesIT.Page("models", "models", "main h1"),
             new PagesIT.Page("alerts", "alerts", "#attention"),
             new PagesIT.Page("usage", "usage", ".usage"),
