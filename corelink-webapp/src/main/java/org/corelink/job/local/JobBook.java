@@ -179,11 +179,17 @@ final class JobBook {
         }
     }
 
-    boolean hasSlurmJobBefore(String id, Instant time) {
+    /** When the latest finished or interrupted record of this Slurm job ends. */
+    Optional<Instant> endOfSlurmJob(String id) {
         Predicate<JobRecord> matches =
-                job -> job.labels().slurmJob().equals(id) && job.begin().isBefore(time);
-        return interrupted.stream().map(Entry::job).anyMatch(matches)
-                || !records.select(matches).isEmpty();
+                job -> job.labels().isSlurmJob() && job.labels().slurmJob().equals(id);
+        return Stream.concat(
+                        interrupted.stream()
+                                .filter(entry -> matches.test(entry.job()))
+                                .map(this::lastAlive),
+                        records.select(matches.and(JobRecord::isOver)).stream()
+                                .map(job -> Objects.requireNonNull(job.result()).time()))
+                .max(Instant::compareTo);
     }
 
     NodeJobs records() {

@@ -6,7 +6,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -65,9 +64,6 @@ public final class JobRecorder implements AutoCloseable {
     /** The launchers that belong to a record. */
     private final Set<LocalJob> attached = Collections.newSetFromMap(new WeakHashMap<>());
 
-    /** Slurm's allocations that have or had a record. */
-    private final Set<String> allocations = new HashSet<>();
-
     /** When jobs of {@code corelink run} have ended that left processes running, by their {@code CORELINK_RUN}. */
     private final Map<String, Instant> outlived = new HashMap<>();
 
@@ -87,11 +83,6 @@ public final class JobRecorder implements AutoCloseable {
         stored = new StoredJobs(this, book, clock);
         stale = new StaleAllocations(host, book);
         book.restored().forEach(this::resume);
-        book.records()
-                .select(job -> job.labels().isSlurmJob()
-                        && job.result() != null
-                        && job.result().noticed().isAfter(last.time().minus(JobResult.REACTION)))
-                .forEach(job -> allocations.add(job.labels().slurmJob()));
         book.flush(last, ServerState.RUNNING).run();
     }
 
@@ -391,11 +382,7 @@ public final class JobRecorder implements AutoCloseable {
         GpuConflicts.find(book.active(), node.gpus());
         outlived.values().removeIf(time -> time.plus(OUTLIVED_MEMORY).isBefore(now.time()));
         measure(node, seconds > MAX_SAMPLE_SECONDS ? 0 : seconds);
-        List<String> listed = slurm.stream().map(Reservation::jobId).toList();
-        stale.retain(listed);
-        if (!listed.isEmpty()) {
-            allocations.retainAll(listed);
-        }
+        stale.retain(slurm.stream().map(Reservation::jobId).toList());
     }
 
     /** Those that use a GPU get a record of their own. */
@@ -442,7 +429,7 @@ public final class JobRecorder implements AutoCloseable {
     }
 
     private void onAllocation(Reservation allocation, Tick now) {
-        if (!allocations.contains(allocation.jobId()) && stale.contains(allocation.jobId(), now)) {
+        if (slurmJob(allocation.jobId()).isEmpty() && stale.contains(allocation.jobId(), now)) {
             return;
         }
         // The job's processes can be seen before Slurm is asked.
@@ -452,9 +439,7 @@ public final class JobRecorder implements AutoCloseable {
                 .filter(job -> job.labels().starter() == Starter.SLURM
                         && allocation.gpus().stream().anyMatch(gpu -> job.hasGpus(List.of(gpu))))
                 .forEach(job -> job.relabel(job.labels().withSlurmJob(allocation.jobId())));
-        if (allocations.add(allocation.jobId())
-                && slurmJob(allocation.jobId()).isEmpty()
-                && !hasJustEnded(allocation.jobId(), now)) {
+        if (slurmJob(allocation.jobId()).isEmpty()) {
             book.create(
                             JobLabels.of(Starter.SLURM, allocation.user(), "", allocation.jobId(), 0),
                             now.time(),
@@ -464,15 +449,6 @@ public final class JobRecorder implements AutoCloseable {
                             now)
                     .start(now.time(), allocation.gpus());
         }
-    }
-
-    /** A short job that has reported itself can be over before its allocation is seen. */
-    private boolean hasJustEnded(String id, Tick now) {
-        return !book.records()
-                .select(job -> job.labels().isHandedToSlurm()
-                        && job.labels().slurmJob().equals(id)
-                        && job.begin().plus(JobResult.REACTION).isAfter(now.time()))
-                .isEmpty();
     }
 
     private Optional<OpenJob> slurmJob(String id) {

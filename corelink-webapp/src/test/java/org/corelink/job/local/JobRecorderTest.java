@@ -475,6 +475,35 @@ class JobRecorderTest {
     }
 
     @Test
+    void requeuedSlurmJobGetsItsRecordWhenTheControllerAnswersAgain() {
+        cutPowerDuringSlurmJob();
+        node.slurm.clear();
+        pass(10);
+        node.slurm.put("12", new SlurmStatus("RUNNING", "train", START, node.now(), null, null));
+        pass(40);
+
+        assertThat(node.records()).map(JobRecord::isOver).containsExactly(true, false);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void endedSlurmJobThatIsListedAgainHasOneRecord(boolean restartsServer) {
+        allocate(START);
+        node.allocations.clear();
+        node.slurm.put("12", new SlurmStatus("COMPLETED", "train", START, START, node.now(), null));
+        node.allocations.add(Reservation.ofSlurm(List.of(0), "ben", null, "13"));
+        pass(600);
+        if (restartsServer) {
+            node.stopServer();
+            node.startServer();
+        }
+        node.allocations.add(Reservation.ofSlurm(List.of(1), "anna", null, "12"));
+        pass(100);
+
+        assertThat(node.records()).map(job -> job.labels().slurmJob()).containsExactly("12", "13");
+    }
+
+    @Test
     void containerEngineKnowsWhatTheKernelDoesNot() {
         node.containerExit = Exit.of(OptionalInt.of(137 << 8), "", true, 0);
         node.start(0, 100);
