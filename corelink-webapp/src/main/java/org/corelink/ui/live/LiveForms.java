@@ -10,6 +10,7 @@ import org.atmosphere.cpr.AtmosphereResource;
 import org.atmosphere.cpr.AtmosphereResource.TRANSPORT;
 import org.atmosphere.cpr.PerRequestBroadcastFilter;
 import org.corelink.shared.Impure;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives each page the form of a message that its channel carries, and nothing while too much waits for it already: such a
@@ -73,7 +74,10 @@ final class LiveForms implements PerRequestBroadcastFilter {
     }
 
     Part partOf(AtmosphereResource page) {
-        Connection connection = connections.get(page.uuid());
+        return partOf(connections.get(page.uuid()));
+    }
+
+    private static Part partOf(@Nullable Connection connection) {
         return connection == null ? Part.EVERYTHING : connection.part;
     }
 
@@ -116,14 +120,14 @@ final class LiveForms implements PerRequestBroadcastFilter {
 
     @Override
     public BroadcastAction filter(String channel, AtmosphereResource page, Object original, Object message) {
-        Part part = partOf(page);
+        Connection connection = connections.get(page.uuid());
+        Part part = partOf(connection);
         if (!isFor(part, message)) {
             return new BroadcastAction(BroadcastAction.ACTION.ABORT, message, original);
         }
         if (!(message instanceof LiveMessage || message instanceof LiveMessage.Form)) {
             return passed(original, message);
         }
-        Connection connection = connections.get(page.uuid());
         boolean isFull = connection != null
                 && connection.isStream
                 && connection.waiting.getAndUpdate(LiveForms::oneMore) >= MAX_WAITING;

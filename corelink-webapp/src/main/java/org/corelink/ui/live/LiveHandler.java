@@ -64,8 +64,12 @@ final class LiveHandler extends AbstractReflectorAtmosphereHandler {
             page.getResponse().setContentType(UNCOMPRESSED);
         }
         forms.onOpen(page);
-        page.suspend(isPoll ? LONGEST_POLL_MS : -1);
-        forms.onGreeted(page);
+        try {
+            page.suspend(isPoll ? LONGEST_POLL_MS : -1);
+        } finally {
+            // Also after a failure, because only greeted pages are ever forgotten.
+            forms.onGreeted(page);
+        }
         onOpened.run();
         // The session may have ended before this channel was one of those that are closed with it.
         if (display ? hasExpired(page) : hasEnded(session)) {

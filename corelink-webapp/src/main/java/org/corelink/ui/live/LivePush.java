@@ -308,9 +308,7 @@ public final class LivePush implements AutoCloseable {
         int clients();
 
         /** Whether any page is open; where none is, nothing needs to be encoded. */
-        default boolean hasClients() {
-            return clients() > 0;
-        }
+        boolean hasClients();
 
         /** The same with the pages that only get the number of alerts. */
         boolean isOpen();

@@ -56,6 +56,11 @@ class LivePushTest {
         }
 
         @Override
+        public boolean hasClients() {
+            return clients() > 0;
+        }
+
+        @Override
         public boolean isOpen() {
             return hasClients();
         }
