@@ -83,6 +83,28 @@ class JobFileIT {
     }
 
     @Test
+    void stalledRunnerIsPassedUntilItResponds() throws Exception {
+        String holder = node.hold(BEN);
+        String stalled = node.submit(ANNA, "sleep 1000");
+        String passing = node.submit(BEN, "sleep 1000");
+        String last = node.submit(BEN, "sleep 1000");
+        node.as("0", "kill -STOP $(" + runners() + ")");
+        try {
+            release(holder);
+            eventually(() -> assertThat(node.field(passing, "state")).isEqualTo("running"));
+            assertThat(node.as("0", "corelink jobs --long " + stalled)).contains("not responding");
+        } finally {
+            node.as("0", "kill -CONT $(" + runners() + ")");
+        }
+        eventually(() ->
+                assertThat(node.as("0", "corelink jobs --long " + stalled)).doesNotContain("not responding"));
+
+        release(passing);
+        eventually(() -> assertThat(node.field(stalled, "state")).isEqualTo("running"));
+        assertThat(node.field(last, "state")).isEqualTo("queued");
+    }
+
+    @Test
     void submitterThatIsStillIgnoringSigpipeSharesTheRunner() throws Exception {
         node.hold(BEN);
         eventually(() -> assertThat(node.as("0", runners())).isEqualTo("\n1"));

@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.access.AuditLog.AuditEvent;
 import org.corelink.cluster.search.Query;
@@ -236,6 +237,12 @@ final class DetachedQueue {
         node.renewJobs().run();
         synchronized (this) {
             job.calledOn = null;
+            if (job.isOverdue) {
+                // The runner was only slow. Other users would take all GPUs that become free during its pause.
+                inSameDirectory(job).forEach(QueuedJob::resume);
+                records.annotate(job.number(), "");
+                wake.run();
+            }
             Optional<Lease> lease =
                     jobs.containsKey(job.number()) ? book.claim(job.request, process) : Optional.empty();
             lease.ifPresent(granted -> {
@@ -262,12 +269,15 @@ final class DetachedQueue {
     }
 
     private void postpone(QueuedJob job, Duration time, String note) {
-        String directory = job.file().substring(0, job.file().lastIndexOf('/') + 1);
-        jobs.values().stream()
-                .filter(other -> other.runner.equals(job.runner) && other.file().startsWith(directory))
-                .forEach(other -> other.postpone(time));
+        inSameDirectory(job).forEach(other -> other.postpone(time));
         records.annotate(job.number(), note);
         wake.run();
+    }
+
+    private Stream<QueuedJob> inSameDirectory(QueuedJob job) {
+        String directory = job.file().substring(0, job.file().lastIndexOf('/') + 1);
+        return jobs.values().stream()
+                .filter(other -> other.runner.equals(job.runner) && other.file().startsWith(directory));
     }
 
     /** Whether {@link #tick} has nothing to do. */
@@ -291,6 +301,7 @@ final class DetachedQueue {
         for (Ticket.Job due : book.due()) {
             QueuedJob job = (QueuedJob) due;
             if (job.calledOn != null && System.nanoTime() - job.calledNanos > CLAIM_TIMEOUT.toNanos()) {
+                job.isOverdue = true;
                 postpone(
                         job,
                         AFTER_TIMEOUT,

@@ -29,6 +29,9 @@ final class QueuedJob implements Ticket.Job {
 
     long calledNanos;
 
+    /** Whether its runner has let a call time out, and hasn't responded since. */
+    boolean isOverdue;
+
     private volatile long postponedUntilNanos = System.nanoTime();
 
     QueuedJob(StoredJob stored, Runner runner, GpuChoice choice) {
@@ -61,6 +64,11 @@ final class QueuedJob implements Ticket.Job {
     void postpone(Duration time) {
         calledOn = null;
         postponedUntilNanos = System.nanoTime() + time.toNanos();
+    }
+
+    void resume() {
+        isOverdue = false;
+        postponedUntilNanos = System.nanoTime();
     }
 
     @Override
