@@ -1,6 +1,7 @@
 package org.corelink.testing;
 
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 
 /** Repeats assertions about changing values. On a busy host, a single look would fail. */
@@ -38,6 +39,20 @@ public final class Eventually {
                 }
             }
             LockSupport.parkNanos(PAUSE.toNanos());
+        }
+    }
+
+    /** Adds a description of the current state to the failure of an assertion. */
+    public static void showingOnFailure(Callable<String> state, Runnable assertion) {
+        try {
+            assertion.run();
+        } catch (AssertionError e) {
+            try {
+                throw new AssertionError(e.getMessage() + "\n" + state.call(), e);
+            } catch (Exception unreadable) {
+                e.addSuppressed(unreadable);
+                throw e;
+            }
         }
     }
 }

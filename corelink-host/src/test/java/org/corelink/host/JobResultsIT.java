@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.QueueHost.ANNA;
 import static org.corelink.host.QueueHost.BEN;
 import static org.corelink.testing.Eventually.eventually;
+import static org.corelink.testing.Eventually.showingOnFailure;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -174,11 +175,10 @@ class JobResultsIT {
         assertThat(node.as(BEN, "corelink wait $(corelink run -d true)")).endsWith("\n0");
         assertThat(node.as("0", "corelink jobs -q failed name=bad | wc -l")).isEqualTo("3\n0");
         node.as(ANNA, "corelink run --search gpu=1 -- true");
-        try {
-            eventually(() -> assertThat(node.as("0", "corelink jobs queued")).contains("paused", "1 queued"));
-        } catch (AssertionError e) {
-            throw new AssertionError("All jobs: " + node.as("0", "corelink jobs --json"), e);
-        }
+        showingOnFailure(
+                () -> node.as("0", "corelink jobs --json"),
+                () -> eventually(
+                        () -> assertThat(node.as("0", "corelink jobs queued")).contains("paused", "1 queued")));
         node.as(ANNA, "corelink kill --yes queued; corelink run --search gpu=1 -- true");
     }
 

@@ -2,6 +2,7 @@ package org.corelink.host.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.RealHost.await;
+import static org.corelink.testing.Eventually.showingOnFailure;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -95,14 +96,12 @@ final class GuestHost implements HostShell, AutoCloseable {
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("console").toFile())
                 .start();
-        try {
+        showingOnFailure(() -> "The guest did not become ready. Its console:\n" + console(), () -> {
             await(
                     Duration.ofMinutes(10),
                     () -> outside("curl -sSkf --noproxy '*' -m 30 https://" + ADDRESS + "/readyz"));
             await(() -> host.run("systemctl is-active systemd-user-sessions"));
-        } catch (AssertionError e) {
-            throw new AssertionError("The guest did not become ready. Its console:\n" + console(), e);
-        }
+        });
     }
 
     /** The guest loses whatever it hasn't written to its disk. */

@@ -2,6 +2,7 @@ package org.corelink.host.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.RealHost.await;
+import static org.corelink.testing.Eventually.showingOnFailure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -124,15 +125,13 @@ class GuestSweepIT {
     private void runUpTo(int limit, String step) throws IOException {
         host.run("echo " + limit + " >/srv/limit; sync");
         int started = Math.min(2 * JOBS, 2 * limit + StandInGpus.COUNT);
-        try {
+        showingOnFailure(() -> step + ":\n" + host.run(STATE), () -> {
             await(
                     TIMEOUT,
                     () -> assertThat(starts("anna").size() + starts("ben").size())
                             .isEqualTo(started));
             await(TIMEOUT, () -> assertThat(jobs("running")).hasSize(started - 2 * limit));
-        } catch (AssertionError e) {
-            throw new AssertionError(step + ":\n" + host.run(STATE), e);
-        }
+        });
         print(step);
     }
 

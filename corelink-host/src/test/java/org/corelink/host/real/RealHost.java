@@ -2,6 +2,7 @@ package org.corelink.host.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
+import static org.corelink.testing.Eventually.showingOnFailure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -219,11 +220,9 @@ final class RealHost {
     /** Starts or restarts the service, and returns when it is ready. */
     void restartCoreLink() throws IOException {
         run("systemctl restart corelink");
-        try {
-            await(Duration.ofMinutes(5), () -> run("curl -skf https://localhost/readyz"));
-        } catch (AssertionError e) {
-            throw new AssertionError("CoreLink did not start on " + name() + ":\n" + journal("corelink"), e);
-        }
+        showingOnFailure(
+                () -> "CoreLink did not start on " + name() + ":\n" + journal("corelink"),
+                () -> await(Duration.ofMinutes(5), () -> run("curl -skf https://localhost/readyz")));
     }
 
     /** The body of a successful GET request by admin, such as for {@code /metrics}. */
