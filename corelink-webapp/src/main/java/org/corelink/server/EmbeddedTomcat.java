@@ -23,6 +23,7 @@ import org.apache.catalina.valves.ErrorReportValve;
 import org.apache.tomcat.util.modeler.Registry;
 import org.corelink.feature.admin.nodes.ClusterCa;
 import org.corelink.feature.admin.nodes.Installation;
+import org.corelink.job.local.JobRecorder;
 import org.corelink.server.Rehearsal.ClassCache;
 import org.corelink.server.config.ServerConfig;
 import org.corelink.server.process.EndOnSignal;
@@ -48,6 +49,7 @@ import org.corelink.server.tomcat.TrustedProxies;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.StartException;
 import org.corelink.shared.files.FileErrors;
+import org.corelink.ui.context.Console;
 
 /** The running web server with the console deployed in it. */
 public final class EmbeddedTomcat implements AutoCloseable {
@@ -67,6 +69,8 @@ public final class EmbeddedTomcat implements AutoCloseable {
     private final LoginService login;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
+
+    private volatile Optional<JobRecorder> recorder = Optional.empty();
 
     private final Thread onSignal = EndOnSignal.hook(this::close);
 
@@ -167,6 +171,8 @@ public final class EmbeddedTomcat implements AutoCloseable {
             tomcat.start();
             requireStarted(context, handover);
             LocalWiring.start(context.getServletContext(), handover, server.port());
+            Console console = (Console) context.getServletContext().getAttribute(Console.class.getName());
+            server.recorder = console.find(JobRecorder.class);
         } catch (LifecycleException e) {
             server.close();
             throw StartFailure.of(e, config);
@@ -266,6 +272,7 @@ public final class EmbeddedTomcat implements AutoCloseable {
         }
         certificates.close();
         try {
+            recorder.ifPresent(JobRecorder::onStopping);
             tomcat.stop();
             tomcat.destroy();
         } catch (LifecycleException e) {

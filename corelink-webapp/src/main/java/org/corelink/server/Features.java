@@ -74,7 +74,8 @@ record Features(List<Feature> all) {
     static Features start(Console console, ServerConfig config, LocalServer.Accounts accounts) {
         OwnNode node = console.get(OwnNode.class);
         Optional<JobRecorder> recorder = config.settings().people()
-                ? Optional.of(console.run(new JobRecorder(config.data(), console.find(KernelLog.class))))
+                ? Optional.of(console.add(
+                        JobRecorder.class, console.run(new JobRecorder(config.data(), console.find(KernelLog.class)))))
                 : Optional.empty();
         console.add(Demo.class, config.simulation().demo());
         if (config.simulation().isDemo()) {

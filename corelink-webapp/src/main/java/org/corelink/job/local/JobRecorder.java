@@ -70,6 +70,9 @@ public final class JobRecorder implements AutoCloseable {
     private Supplier<Map<String, RunningProcess>> leases = Map::of;
     private Tick last;
 
+    /** When a shutdown of the host has reached the server. */
+    private @Nullable Tick shutdown;
+
     public JobRecorder(Path data, Optional<KernelLog> kernel) {
         this(data, new LinuxJobHost(kernel), () -> new Tick(Instant.now(), Uptime.now()));
     }
@@ -160,7 +163,7 @@ public final class JobRecorder implements AutoCloseable {
     public void store() {
         Runnable write;
         synchronized (this) {
-            write = book.flush(clock.get(), ServerState.RUNNING);
+            write = flush(clock.get(), ServerState.RUNNING);
         }
         write.run();
     }
@@ -334,7 +337,7 @@ public final class JobRecorder implements AutoCloseable {
         synchronized (this) {
             Tick now = clock.get();
             advance(node, now);
-            write = book.isFlushDue(now) ? book.flush(now, ServerState.RUNNING) : () -> {};
+            write = book.isFlushDue(now) ? flush(now, ServerState.RUNNING) : () -> {};
         }
         write.run();
     }
@@ -554,6 +557,27 @@ public final class JobRecorder implements AutoCloseable {
                 node, record, gpu -> jobsOnGpu.getOrDefault(gpu, 0L).intValue(), seconds)));
     }
 
+    /**
+     * Call this as soon as the server is told to stop. If the host is shutting down, its jobs got their signal at about the same time. On a busy
+     * host, {@link #close} can follow much later, or never.
+     */
+    public void onStopping() {
+        if (detectShutdown(clock.get())) {
+            store();
+        }
+    }
+
+    private synchronized boolean detectShutdown(Tick now) {
+        if (shutdown == null && book.mayBeInterrupted(now) && host.mayBeShuttingDown()) {
+            shutdown = now;
+        }
+        return shutdown != null;
+    }
+
+    private Runnable flush(Tick now, ServerState server) {
+        return shutdown == null ? book.flush(now, server) : book.flush(shutdown, ServerState.HOST_STOPPED);
+    }
+
     /** Keeps the exits of the last second, too. */
     @Override
     public void close() {
@@ -562,8 +586,8 @@ public final class JobRecorder implements AutoCloseable {
             Tick now = clock.get();
             launchers.update(List.of(), now.seconds());
             book.open().forEach(job -> job.update(Set.of(), job.isQueued(), now));
-            boolean isShutdown = book.mayBeInterrupted(now) && host.mayBeShuttingDown();
-            write = book.flush(now, isShutdown ? ServerState.HOST_STOPPED : ServerState.STOPPED);
+            detectShutdown(now);
+            write = flush(now, ServerState.STOPPED);
             launchers.close();
             host.close();
         }

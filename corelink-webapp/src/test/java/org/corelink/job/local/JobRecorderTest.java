@@ -259,6 +259,40 @@ class JobRecorderTest {
         assertThat(outcome()).isEqualTo("stopped: the node was shut down or rebooted");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0, true", "0, false", "25, true", "25, false"})
+    void shutdownStopsAJobAlthoughTheServerStopsSlowlyOrIsKilled(int secondsUntilTheExit, boolean isClosed) {
+        run(100);
+        pass(5);
+        node.isShuttingDown = true;
+        node.recorder.onStopping();
+        pass(secondsUntilTheExit);
+        node.exit(100, 15);
+        pass(28 - secondsUntilTheExit);
+        if (isClosed) {
+            node.stopServer();
+        }
+        node.boot(second + 120, PreviousBoot.End.SHUTDOWN);
+
+        assertThat(outcome()).isEqualTo("stopped: the node was shut down or rebooted");
+    }
+
+    @Test
+    void jobThatWasKilledWellBeforeAShutdownIsNotLost() {
+        run(100);
+        node.exit(100, 15);
+        pass(30);
+        run(101);
+        node.isShuttingDown = true;
+        node.recorder.onStopping();
+        node.stopServer();
+        node.boot(second + 120, PreviousBoot.End.SHUTDOWN);
+
+        assertThat(node.records())
+                .map(job -> Objects.requireNonNull(job.result()).isLost())
+                .containsExactly(false, true);
+    }
+
     @Test
     void rebootLongAfterTheServerStoppedSaysNothingAboutAJob() {
         run(100);
