@@ -436,7 +436,7 @@ public final class JobRecorder implements AutoCloseable {
             return;
         }
         // The job's processes can be seen before Slurm is asked.
-        book.open().stream()
+        book.active().stream()
                 .filter(job ->
                         job.labels().slurmJob().isEmpty() && job.labels().user().equals(allocation.user()))
                 .filter(job -> job.labels().starter() == Starter.SLURM
@@ -455,7 +455,7 @@ public final class JobRecorder implements AutoCloseable {
     }
 
     private Optional<OpenJob> slurmJob(String id) {
-        return book.open().stream()
+        return book.active().stream()
                 .filter(job ->
                         job.labels().isSlurmJob() && job.labels().slurmJob().equals(id))
                 .findFirst();
@@ -586,6 +586,7 @@ public final class JobRecorder implements AutoCloseable {
             Tick now = clock.get();
             launchers.update(List.of(), now.seconds());
             book.open().forEach(job -> job.update(Set.of(), job.isQueued(), now));
+            // A shutdown can also begin while the server is stopping.
             detectShutdown(now);
             write = flush(now, ServerState.STOPPED);
             launchers.close();
