@@ -1,5 +1,6 @@
 package org.corelink.server;
 
+import jakarta.servlet.ServletContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -23,7 +24,6 @@ import org.apache.catalina.valves.ErrorReportValve;
 import org.apache.tomcat.util.modeler.Registry;
 import org.corelink.feature.admin.nodes.ClusterCa;
 import org.corelink.feature.admin.nodes.Installation;
-import org.corelink.job.local.JobRecorder;
 import org.corelink.server.Rehearsal.ClassCache;
 import org.corelink.server.config.ServerConfig;
 import org.corelink.server.process.EndOnSignal;
@@ -69,8 +69,6 @@ public final class EmbeddedTomcat implements AutoCloseable {
     private final LoginService login;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final CountDownLatch closed = new CountDownLatch(1);
-
-    private volatile Optional<JobRecorder> recorder = Optional.empty();
 
     private final Thread onSignal = EndOnSignal.hook(this::close);
 
@@ -171,8 +169,6 @@ public final class EmbeddedTomcat implements AutoCloseable {
             tomcat.start();
             requireStarted(context, handover);
             LocalWiring.start(context.getServletContext(), handover, server.port());
-            Console console = (Console) context.getServletContext().getAttribute(Console.class.getName());
-            server.recorder = console.find(JobRecorder.class);
         } catch (LifecycleException e) {
             server.close();
             throw StartFailure.of(e, config);
@@ -252,10 +248,13 @@ public final class EmbeddedTomcat implements AutoCloseable {
 
     /** All patterns of paths that a servlet answers, for tests that visit each. */
     Set<String> mappings() {
-        Context context = (Context) tomcat.getHost().findChildren()[0];
-        return context.getServletContext().getServletRegistrations().values().stream()
+        return servletContext().getServletRegistrations().values().stream()
                 .flatMap(servlet -> servlet.getMappings().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private ServletContext servletContext() {
+        return ((Context) tomcat.getHost().findChildren()[0]).getServletContext();
     }
 
     /** Blocks until {@link #close} has ended, called by a shutdown hook as a rule. */
@@ -272,7 +271,7 @@ public final class EmbeddedTomcat implements AutoCloseable {
         }
         certificates.close();
         try {
-            recorder.ifPresent(JobRecorder::onStopping);
+            Wiring.console(servletContext()).ifPresent(Console::onStopping);
             tomcat.stop();
             tomcat.destroy();
         } catch (LifecycleException e) {

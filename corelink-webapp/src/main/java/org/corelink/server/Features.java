@@ -74,9 +74,9 @@ record Features(List<Feature> all) {
     static Features start(Console console, ServerConfig config, LocalServer.Accounts accounts) {
         OwnNode node = console.get(OwnNode.class);
         Optional<JobRecorder> recorder = config.settings().people()
-                ? Optional.of(console.add(
-                        JobRecorder.class, console.run(new JobRecorder(config.data(), console.find(KernelLog.class)))))
+                ? Optional.of(console.run(new JobRecorder(config.data(), console.find(KernelLog.class))))
                 : Optional.empty();
+        recorder.ifPresent(found -> console.addStopListener(found::onStopping));
         console.add(Demo.class, config.simulation().demo());
         if (config.simulation().isDemo()) {
             console.add(PretendGpus.class, new PretendGpus(recorder.orElseThrow()::commandsByGpu));

@@ -28,7 +28,7 @@ final class LocalWiring {
 
     /** Call this last: a server that fails to start must not answer the commands that are meant for a running one. */
     static void start(ServletContext context, ServerContext handover, int httpsPort) {
-        Console console = (Console) context.getAttribute(Console.class.getName());
+        Console console = Wiring.console(context).orElseThrow();
         LocalServer.Settings settings = new LocalServer.Settings(
                 httpsPort,
                 pathOnHost(handover.config().data()),

@@ -8,6 +8,7 @@ import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.ServletRegistration;
 import java.util.Objects;
+import java.util.Optional;
 import org.atmosphere.cpr.SessionSupport;
 import org.corelink.auth.ConsoleCookies;
 import org.corelink.auth.StepUp;
@@ -75,10 +76,12 @@ public final class Wiring implements ServletContextListener {
 
     @Override
     public void contextDestroyed(ServletContextEvent event) {
-        Console console = (Console) event.getServletContext().getAttribute(CONSOLE);
-        if (console != null) {
-            console.close();
-        }
+        console(event.getServletContext()).ifPresent(Console::close);
+    }
+
+    /** Empty if the application hasn't started. */
+    static Optional<Console> console(ServletContext context) {
+        return Optional.ofNullable((Console) context.getAttribute(CONSOLE));
     }
 
     /** Gives pages the console. */

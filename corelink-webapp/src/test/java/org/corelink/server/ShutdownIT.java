@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.catalina.Context;
+import org.apache.catalina.LifecycleState;
+import org.corelink.ui.context.Console;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +28,20 @@ class ShutdownIT {
         TestingConsole console = TestingConsole.builder(folder).build();
         console.nvidiaSmi().set("mode", "hang");
         requireEnd(console);
+    }
+
+    @Test
+    void stopListenersRunBeforeTheWebServerStopsEvenIfOneFails() throws Exception {
+        List<LifecycleState> seen = new ArrayList<>();
+        try (TestingConsole server = TestingConsole.builder(folder).inProcess().start()) {
+            Context application = server.application();
+            Console console = Wiring.console(application.getServletContext()).orElseThrow();
+            console.addStopListener(() -> {
+                throw new IllegalStateException("the disk is full");
+            });
+            console.addStopListener(() -> seen.add(application.getState()));
+        }
+        assertThat(seen).containsExactly(LifecycleState.STARTED);
     }
 
     private static void requireEnd(TestingConsole console) throws Exception {

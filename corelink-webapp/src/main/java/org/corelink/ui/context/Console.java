@@ -2,9 +2,11 @@ package org.corelink.ui.context;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.corelink.cluster.ClusterState;
 import org.corelink.cluster.ClusterView;
 import org.corelink.shared.Impure;
@@ -16,6 +18,7 @@ public final class Console implements AutoCloseable {
 
     private final Map<Class<?>, Object> parts = new ConcurrentHashMap<>();
     private final Deque<AutoCloseable> running = new ArrayDeque<>();
+    private final List<Runnable> stopListeners = new CopyOnWriteArrayList<>();
 
     /** Adds a part for others to find by this class. */
     public <T> T add(Class<? super T> type, T part) {
@@ -48,16 +51,30 @@ public final class Console implements AutoCloseable {
         return get(ClusterState.class).view();
     }
 
+    /** For work that can't wait for {@link #close}, which a busy host may not reach before the process is killed. */
+    public void addStopListener(Runnable listener) {
+        stopListeners.add(listener);
+    }
+
+    /** The server was told to stop. */
+    public void onStopping() {
+        stopListeners.forEach(listener -> stop(listener::run));
+    }
+
     /** Ends all parts, the newest first. */
     @Override
     public void close() {
         while (!running.isEmpty()) {
-            try {
-                running.pop().close();
-            } catch (Exception e) {
-                // The others must end all the same.
-                LOG.log(System.Logger.Level.WARNING, "A component didn't shut down cleanly", e);
-            }
+            stop(running.pop());
+        }
+    }
+
+    private static void stop(AutoCloseable part) {
+        try {
+            part.close();
+        } catch (Exception e) {
+            // The others must end all the same.
+            LOG.log(System.Logger.Level.WARNING, "A component didn't shut down cleanly", e);
         }
     }
 }
