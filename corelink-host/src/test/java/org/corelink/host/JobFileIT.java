@@ -104,6 +104,29 @@ class JobFileIT {
         assertThat(node.field(last, "state")).isEqualTo("queued");
     }
 
+    @ParameterizedTest
+    @CsvSource({"rm $file, failed", "touch $file.started, finished"})
+    void stalledRunnerThatThenSkipsItsJobIsNotPassedAgain(String damage, String state) throws Exception {
+        String holder = node.hold(BEN);
+        String skipped = node.submit(ANNA, "true marker-late-" + state);
+        String passing = node.submit(BEN, "sleep 1000");
+        String next = node.submit(ANNA, "sleep 1000");
+        String last = node.submit(BEN, "sleep 1000");
+        assertThat(withFile("late-" + state, damage)).isEqualTo("\n0");
+        node.as("0", "kill -STOP $(" + runners() + ")");
+        try {
+            release(holder);
+            eventually(() -> assertThat(node.field(passing, "state")).isEqualTo("running"));
+        } finally {
+            node.as("0", "kill -CONT $(" + runners() + ")");
+        }
+        eventually(() -> assertThat(node.field(skipped, "state")).isEqualTo(state));
+
+        release(passing);
+        eventually(() -> assertThat(node.field(next, "state")).isEqualTo("running"));
+        assertThat(node.field(last, "state")).isEqualTo("queued");
+    }
+
     @Test
     void submitterThatIsStillIgnoringSigpipeSharesTheRunner() throws Exception {
         node.hold(BEN);

@@ -238,10 +238,8 @@ final class DetachedQueue {
         synchronized (this) {
             job.calledOn = null;
             if (job.isOverdue) {
-                // The runner was only slow. Other users would take all GPUs that become free during its pause.
-                inSameDirectory(job).forEach(QueuedJob::resume);
+                endPause(job);
                 records.annotate(job.number(), "");
-                wake.run();
             }
             Optional<Lease> lease =
                     jobs.containsKey(job.number()) ? book.claim(job.request, process) : Optional.empty();
@@ -271,6 +269,20 @@ final class DetachedQueue {
     private void postpone(QueuedJob job, Duration time, String note) {
         inSameDirectory(job).forEach(other -> other.postpone(time));
         records.annotate(job.number(), note);
+        wake.run();
+    }
+
+    /** Ends a job that its runner can't start. */
+    synchronized void skip(QueuedJob job, JobState state, Cause cause, String note) {
+        end(job, state, cause, note);
+        if (job.isOverdue) {
+            endPause(job);
+        }
+    }
+
+    /** The runner was only slow. Other users would take all GPUs that become free during its pause. */
+    private void endPause(QueuedJob job) {
+        inSameDirectory(job).forEach(QueuedJob::resume);
         wake.run();
     }
 

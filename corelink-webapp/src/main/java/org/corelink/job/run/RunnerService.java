@@ -85,8 +85,8 @@ record RunnerService(DetachedQueue queue, JobRecorder recorder) {
             switch (message.text("outcome")) {
                 case "later" -> queue.postpone(job, reason);
                 // It has run, but its record was lost, so its result is unknown.
-                case "started" -> queue.end(job, JobState.FINISHED, Cause.EXIT, reason);
-                default -> queue.end(job, JobState.FAILED, Cause.NOT_STARTED, reason);
+                case "started" -> queue.skip(job, JobState.FINISHED, Cause.EXIT, reason);
+                default -> queue.skip(job, JobState.FAILED, Cause.NOT_STARTED, reason);
             }
         });
         connection.send("ok");
