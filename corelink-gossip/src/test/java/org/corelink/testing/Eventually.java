@@ -47,12 +47,14 @@ public final class Eventually {
         try {
             assertion.run();
         } catch (AssertionError e) {
+            String description;
             try {
-                throw new AssertionError(e.getMessage() + "\n" + state.call(), e);
+                description = state.call();
             } catch (Exception unreadable) {
                 e.addSuppressed(unreadable);
                 throw e;
             }
+            throw new AssertionError(e.getMessage() + "\n" + description, e);
         }
     }
 }
