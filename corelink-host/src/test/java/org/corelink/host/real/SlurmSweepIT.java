@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts run the manual's sweep with their own queues, move to Slurm by the manual, and run it again. */
-@RealPrograms("slurm")
+@RealPrograms({"slurm", "smtp"})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SlurmSweepIT {
     private static final int JOBS = 60;
