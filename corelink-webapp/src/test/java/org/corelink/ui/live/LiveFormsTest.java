@@ -2,6 +2,7 @@ package org.corelink.ui.live;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Proxy;
 import java.security.Principal;
@@ -10,6 +11,7 @@ import org.atmosphere.cpr.AtmosphereRequest;
 import org.atmosphere.cpr.AtmosphereResource;
 import org.atmosphere.cpr.AtmosphereResource.TRANSPORT;
 import org.atmosphere.cpr.BroadcastFilter.BroadcastAction;
+import org.corelink.auth.SecureCookie;
 import org.corelink.ui.live.LiveForms.Part;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -110,6 +112,18 @@ class LiveFormsTest {
     }
 
     @Test
+    void pageWhoseConnectionFailsBeforeTheGreetingIsForgotten() {
+        LiveHandler handler = new LiveHandler(forms, new SecureCookie("display", "display", "/"), _ -> false, () -> {});
+        assertThatThrownBy(() -> handler.onRequest(page("failed", TRANSPORT.SSE)))
+                .hasMessage("connection reset");
+        assertThat(forms.isStream("failed")).isTrue();
+
+        forms.retain(List::of);
+
+        assertThat(forms.isStream("failed")).isFalse();
+    }
+
+    @Test
     void pagesThatConnectDuringTheCleanupAreKept() {
         AtmosphereResource notYetListed = page("early", TRANSPORT.WEBSOCKET, "jobs");
         AtmosphereResource late = page("late", TRANSPORT.SSE, "jobs");
@@ -158,7 +172,12 @@ class LiveFormsTest {
         AtmosphereRequest request = (AtmosphereRequest) Proxy.newProxyInstance(
                 LiveFormsTest.class.getClassLoader(),
                 new Class<?>[] {AtmosphereRequest.class},
-                (_, method, _) -> method.getName().equals("getUserPrincipal") ? user : part);
+                (_, method, _) -> switch (method.getName()) {
+                    case "getUserPrincipal" -> user;
+                    case "getMethod" -> "GET";
+                    case "getParameter" -> part;
+                    default -> null;
+                });
         return (AtmosphereResource) Proxy.newProxyInstance(
                 LiveFormsTest.class.getClassLoader(),
                 new Class<?>[] {AtmosphereResource.class},
@@ -167,6 +186,7 @@ class LiveFormsTest {
                     case "transport" -> transport;
                     case "getRequest" -> request;
                     case "forceBinaryWrite" -> self;
+                    case "suspend" -> throw new IllegalStateException("connection reset");
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
     }
