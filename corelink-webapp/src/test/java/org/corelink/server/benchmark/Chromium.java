@@ -2,8 +2,10 @@ package org.corelink.server.benchmark;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.corelink.server.HeadlessChromium;
 import org.corelink.server.TestAccount;
@@ -83,21 +85,31 @@ final class Chromium implements AutoCloseable {
     /** What has come over the network since this was asked last. */
     record Traffic(int requests, double bytes) {}
 
-    /** Clears or returns the data received over the network. */
+    /** Returns and clears what was received. Rows that the page fetched again don't count, because simulated problems cause that at random. */
     Traffic traffic() {
         int requests = 0;
         double bytes = 0;
+        Set<String> refreshes = new HashSet<>();
         for (var entry : driver.manage().logs().get(LogType.PERFORMANCE)) {
             Map<String, Object> event = Json.map(Json.object(entry.getMessage()).get("message"));
-            if (Json.text(event.get("method")).equals("Network.loadingFinished")) {
-                double received = Double.parseDouble(
-                        Json.text(Json.map(event.get("params")).get("encodedDataLength")));
+            String method = Json.text(event.get("method"));
+            Map<String, Object> params = Json.map(event.get("params"));
+            if (method.equals("Network.responseReceived") && isRefresh(params)) {
+                refreshes.add(Json.text(params.get("requestId")));
+            } else if (method.equals("Network.loadingFinished")
+                    && !refreshes.contains(Json.text(params.get("requestId")))) {
+                double received = Double.parseDouble(Json.text(params.get("encodedDataLength")));
                 // The browser's own cache answers too, with nothing from the network.
                 requests += received > 0 ? 1 : 0;
                 bytes += received;
             }
         }
         return new Traffic(requests, bytes);
+    }
+
+    private static boolean isRefresh(Map<String, Object> received) {
+        return "Fetch".equals(received.get("type"))
+                && "text/html".equals(Json.map(received.get("response")).get("mimeType"));
     }
 
     /** CPU time of the page's main thread so far, milliseconds. */
