@@ -222,7 +222,7 @@ class JobFileIT {
     void jobThatTheServerHasForgottenStartingDoesNotRunAgain() throws Exception {
         String holder = node.hold(BEN);
         String id = node.submit(ANNA, "sh -c 'echo ran >>starts'");
-        String keeper = node.submit(ANNA, "sleep 1000");
+        String keeper = node.submit(ANNA, "sh -c 'echo $$ >keeper; exec sleep 1000'");
         Path records = Path.of(node.as("0", "echo -n " + node.host.data() + "/data/*/job-records")
                 .lines()
                 .findFirst()
@@ -231,8 +231,11 @@ class JobFileIT {
         release(holder);
         assertThat(node.as(ANNA, "corelink wait " + id)).endsWith("\n0");
         node.submit(ANNA, "sleep 1000");
+        eventually(() -> assertThat(node.as(ANNA, "test -s keeper")).endsWith("\n0"));
         node.host.killConsole();
-        node.as("0", "pkill -u " + ANNA + " -xf 'sleep 1000'; rm -r " + records + "; mv saved " + records);
+        // Not by name, because test classes that run in parallel have the same users and commands.
+        assertThat(node.as(ANNA, "kill $(<keeper)")).endsWith("\n0");
+        node.as("0", "rm -r " + records + "; mv saved " + records);
         node.host.startConsole();
 
         assertThat(node.as(ANNA, "corelink wait " + id)).endsWith("ended: result unknown\n125");
