@@ -33,10 +33,10 @@ class FreshHostBuildIT {
             Path maven = node.inside(FreshHost.HOME.resolve("corelink/.mvn"));
             Files.writeString(Files.createDirectories(maven).resolve("maven.config"), "--offline\n");
 
-            // The commit after the number is that of the clone.
+            // A release has only the number. Other builds add the commit of the clone.
             String number = Version.CURRENT.replaceFirst("\\+.*", "");
             assertThat(node.run("./corelink --version || cat corelink-host/target/build.log"))
-                    .containsPattern("\nCoreLink " + Pattern.quote(number) + "\\+\\S+\n0$");
+                    .containsPattern("\nCoreLink " + Pattern.quote(number) + "(\\+\\S+)?\n0$");
 
             ServedConsole.installGpus(node.inside(Path.of("/usr/local/bin")));
             assertThat(node.run("useradd --shell /bin/sh bert && echo bert:secret | chpasswd"))
