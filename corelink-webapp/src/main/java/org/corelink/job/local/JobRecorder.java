@@ -432,17 +432,19 @@ public final class JobRecorder implements AutoCloseable {
     }
 
     private void onAllocation(Reservation allocation, Tick now) {
-        if (slurmJob(allocation.jobId()).isEmpty() && stale.contains(allocation.jobId(), now)) {
+        boolean isRecorded = slurmJob(allocation.jobId()).isPresent();
+        if (!isRecorded && stale.contains(allocation.jobId(), now)) {
             return;
         }
         // The job's processes can be seen before Slurm is asked.
-        book.active().stream()
+        List<OpenJob> seenFirst = book.active().stream()
                 .filter(job ->
                         job.labels().slurmJob().isEmpty() && job.labels().user().equals(allocation.user()))
                 .filter(job -> job.labels().starter() == Starter.SLURM
                         && allocation.gpus().stream().anyMatch(gpu -> job.hasGpus(List.of(gpu))))
-                .forEach(job -> job.relabel(job.labels().withSlurmJob(allocation.jobId())));
-        if (slurmJob(allocation.jobId()).isEmpty()) {
+                .toList();
+        seenFirst.forEach(job -> job.relabel(job.labels().withSlurmJob(allocation.jobId())));
+        if (!isRecorded && seenFirst.isEmpty()) {
             book.create(
                             JobLabels.of(Starter.SLURM, allocation.user(), "", allocation.jobId(), 0),
                             now.time(),
