@@ -35,8 +35,10 @@ class FreshHostBuildIT {
 
             // A release has only the number. Other builds add the commit of the clone.
             String number = Version.CURRENT.replaceFirst("\\+.*", "");
+            boolean isUnreleased = node.run("grep -m 1 '^## ' CHANGELOG.md").contains("unreleased");
+            String commit = isUnreleased ? "\\+\\p{XDigit}{7}" : "";
             assertThat(node.run("./corelink --version || cat corelink-host/target/build.log"))
-                    .containsPattern("\nCoreLink " + Pattern.quote(number) + "(\\+\\S+)?\n0$");
+                    .containsPattern("\nCoreLink " + Pattern.quote(number) + commit + "\n0$");
 
             ServedConsole.installGpus(node.inside(Path.of("/usr/local/bin")));
             assertThat(node.run("useradd --shell /bin/sh bert && echo bert:secret | chpasswd"))
