@@ -61,6 +61,18 @@ class JobFileIT {
         return "pgrep -u " + ANNA + " -f '^/bin/bash -p " + folder + ".*/lib/runner'";
     }
 
+    /** Anna's runner is resumed once the job {@code passing} has taken the turn of her job {@code stalled}. */
+    private static void releaseWhileRunnerIsSuspended(String holder, String stalled, String passing) throws Exception {
+        node.as("0", "kill -STOP $(" + runners() + ")");
+        try {
+            release(holder);
+            eventually(() -> assertThat(node.field(passing, "state")).isEqualTo("running"));
+            assertThat(node.as("0", "corelink jobs --long " + stalled)).contains("not responding");
+        } finally {
+            node.as("0", "kill -CONT $(" + runners() + ")");
+        }
+    }
+
     @Test
     void queuedJobsHaveNoProcessAndTheirSecretsAreOnNoCommandLine() throws Exception {
         eventually(() -> assertThat(node.as("0", runners())).isEqualTo("\n1"));
@@ -88,14 +100,7 @@ class JobFileIT {
         String stalled = node.submit(ANNA, "sleep 1000");
         String passing = node.submit(BEN, "sleep 1000");
         String last = node.submit(BEN, "sleep 1000");
-        node.as("0", "kill -STOP $(" + runners() + ")");
-        try {
-            release(holder);
-            eventually(() -> assertThat(node.field(passing, "state")).isEqualTo("running"));
-            assertThat(node.as("0", "corelink jobs --long " + stalled)).contains("not responding");
-        } finally {
-            node.as("0", "kill -CONT $(" + runners() + ")");
-        }
+        releaseWhileRunnerIsSuspended(holder, stalled, passing);
         eventually(() ->
                 assertThat(node.as("0", "corelink jobs --long " + stalled)).doesNotContain("not responding"));
 
@@ -113,13 +118,7 @@ class JobFileIT {
         String next = node.submit(ANNA, "sleep 1000");
         String last = node.submit(BEN, "sleep 1000");
         assertThat(withFile("late-" + state, damage)).isEqualTo("\n0");
-        node.as("0", "kill -STOP $(" + runners() + ")");
-        try {
-            release(holder);
-            eventually(() -> assertThat(node.field(passing, "state")).isEqualTo("running"));
-        } finally {
-            node.as("0", "kill -CONT $(" + runners() + ")");
-        }
+        releaseWhileRunnerIsSuspended(holder, skipped, passing);
         eventually(() -> assertThat(node.field(skipped, "state")).isEqualTo(state));
 
         release(passing);
