@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.corelink.host.release.ServedConsole;
 import org.corelink.server.Version;
 import org.corelink.testing.NeedsRoot;
@@ -33,12 +32,12 @@ class FreshHostBuildIT {
             Path maven = node.inside(FreshHost.HOME.resolve("corelink/.mvn"));
             Files.writeString(Files.createDirectories(maven).resolve("maven.config"), "--offline\n");
 
-            // A release has only the number. Other builds add the commit of the clone.
+            // A release has only the number. Other builds add their commit, which is unknown on a host without Git.
             String number = Version.CURRENT.replaceFirst("\\+.*", "");
             boolean isUnreleased = node.run("grep -m 1 '^## ' CHANGELOG.md").contains("unreleased");
-            String commit = isUnreleased ? "\\+\\p{XDigit}{7}" : "";
+            String commit = isUnreleased ? "+unknown" : "";
             assertThat(node.run("./corelink --version || cat corelink-host/target/build.log"))
-                    .containsPattern("\nCoreLink " + Pattern.quote(number) + commit + "\n0$");
+                    .endsWith("\nCoreLink " + number + commit + "\n0");
 
             ServedConsole.installGpus(node.inside(Path.of("/usr/local/bin")));
             assertThat(node.run("useradd --shell /bin/sh bert && echo bert:secret | chpasswd"))
