@@ -75,8 +75,8 @@ install() {
     verify
     tar -xzf "$work/$archive" -C "$work" --no-same-owner || failed "Couldn't unpack the archive."
     say "Building the startup cache"
-    # This runs the console once, which never ends while the GPU driver hangs.
-    timeout --signal=KILL 300 "$work/$name/lib/rehearse" >/dev/null 2>&1 || say "Couldn't build the startup cache, so CoreLink will take a few seconds longer to start."
+    # This runs the console once, which never ends while the GPU driver hangs. Java doesn't catch USR1, and uutils wouldn't pass on KILL.
+    timeout --signal=USR1 300 "$work/$name/lib/rehearse" >/dev/null 2>&1 || say "Couldn't build the startup cache, so CoreLink will take a few seconds longer to start."
     echo "$hash" >"$work/$name/archive.sha256" || failed "Can't write to $apps."
     # A simultaneous installation may have finished first.
     mv -T "$work/$name" "$apps/$folder" 2>/dev/null || is_installed "$folder" || failed "Can't write to $apps."
@@ -88,13 +88,12 @@ switch() {
     former=$(readlink "$apps/current-$(uname -m)" || readlink "$apps/current" || true)
     # In a home directory that nodes of different architectures share, bin/corelink hands over to the link for its node.
     for current in "current-$(uname -m)" current; do
-        ln -s "$folder" "$apps/.current-$$"
-        mv -T "$apps/.current-$$" "$apps/$current"
+        ln -sfT "$folder" "$apps/$current"
     done
     for current in "$apps"/current-*; do
         [ "$(readlink "$current")" != "$former" ] || former=
     done
-    ln -sfn "$apps/current/bin/corelink" "$link"
+    ln -sfT "$apps/current/bin/corelink" "$link"
     say "CoreLink $version is ready: $link"
     [ -z "$former" ] || [ "$former" = "$folder" ] \
         || say "CoreLink $former is still in $apps/$former. You can delete it once that version is no longer running."
