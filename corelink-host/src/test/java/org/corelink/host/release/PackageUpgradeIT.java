@@ -64,6 +64,7 @@ class PackageUpgradeIT {
         former bfe7d449
         former e696ff59
         former a50f5de9
+        former 6a7261e4
         program "$work/2/deb/DEBIAN/preinst" 'exit 1'
         dpkg-deb -Zgzip --build "$work/2/deb" "$work/preinst.deb"
         sed -i 's/^Package: .*/Package: other\\nBreaks: corelink/' "$work/2/deb/DEBIAN/control"
@@ -108,6 +109,8 @@ class PackageUpgradeIT {
         "e696ff59, 3, No space left on device",
         "a50f5de9, preinst, returned error exit status 1",
         "a50f5de9, 3, No space left on device",
+        "6a7261e4, preinst, returned error exit status 1",
+        "6a7261e4, 3, No space left on device",
         "1, preinst, returned error exit status 1",
         "1, 3, No space left on device"
     })
