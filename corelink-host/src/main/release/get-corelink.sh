@@ -74,6 +74,8 @@ install() {
     fetch "$archive"
     verify
     tar -xzf "$work/$archive" -C "$work" --no-same-owner || failed "Couldn't unpack the archive."
+    problem=$("$work/$name/bin/corelink" --version 2>&1) || failed "This build doesn't run on this node: $problem." \
+        "Get one for this system, and check that $apps isn't mounted with noexec."
     say "Building the startup cache"
     # This runs the console once, which never ends while the GPU driver hangs. Java doesn't catch USR1, and uutils wouldn't pass on KILL.
     timeout --signal=USR1 300 "$work/$name/lib/rehearse" >/dev/null 2>&1 || say "Couldn't build the startup cache, so CoreLink will take a few seconds longer to start."

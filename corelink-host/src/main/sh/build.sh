@@ -1,7 +1,7 @@
 # shellcheck shell=bash
 # Builds the application image once for each state of the sources. To be sourced, after prerequisites.sh.
 #
-# The image is in corelink-host/target/apps/<hash of the sources>-<architecture>/. A complete image is renamed to this folder, so a
+# The image is in corelink-host/target/apps/<hash of the sources>-<architecture>-glibc2.<N>/. A complete image is renamed to this folder, so a
 # failed or interrupted build leaves none. A running CoreLink holds a shared lock on its image, so a newer build neither
 # changes nor deletes it.
 #
@@ -12,29 +12,43 @@ source_stamp() {
     (
         cd "$1" || exit
         shopt -s nullglob
-        find pom.xml NOTICE LICENSE corelink-*/pom.xml corelink-*/src/main docker src/demo* target/site* .mvn* -type f -not -path '*/src/main/sh/*' -print0 \
+        find pom.xml NOTICE LICENSE CHANGELOG* corelink-*/pom.xml corelink-*/src/main docker src* .mvn* -type f -not -path '*/src/main/sh/*' -print0 \
             | LC_ALL=C sort -z | xargs -0 sha256sum | sha256sum | cut -c1-16
     )
 }
 
-# build ROOT: sets IMAGE to the folder of an image of the present sources.
+# find_image PREFIX GLIBC: sets IMAGE to one that runs with this glibc; fails if there is none.
+find_image() {
+    for IMAGE in "$1"*; do
+        [[ -d $IMAGE && ${IMAGE##*.} -le $2 ]] && return
+    done
+    return 1
+}
+
+# build ROOT [portable]: sets IMAGE to the folder of an image of the present sources, which runs here, or if possible on older systems too.
 build() {
-    local root=$1 stamp apps
+    local root=$1 stamp apps prefix glibc=$PORTABLE_GLIBC
     stamp=$(source_stamp "$root")
     apps=$root/corelink-host/target/apps
-    IMAGE=$apps/$stamp-$(uname -m)
-    [[ -d $IMAGE ]] && return
+    prefix=$apps/$stamp-$(uname -m)-glibc2.
+    [[ ${2-} ]] || glibc=$(host_glibc)
+    find_image "$prefix" "$glibc" && return
     # These are separators in a class path.
     [[ $root/ != *:* && $root/ != *!/* ]] || end "$FAILED" \
         "Java can't run from a directory whose name contains a colon or ends with an exclamation mark. Rename $root"
-    need_jdk
-    need_command maven mvn
+    if [[ ${2-} ]]; then
+        prefer_portable_jdk
+        glibc=$(needed_glibc "$JDK")
+    else
+        need_jdk
+    fi
+    need_maven
     { as_owner "$root" mkdir -p "$apps" && as_owner "$root" touch "$apps/.lock"; } \
         || end "$FAILED" "$apps is not writable. Clone CoreLink into a directory that you own."
     exec 9>>"$apps/.lock"
     flock -n 9 || { say "waiting for another build to finish" && flock 9; }
-    if [[ ! -d $IMAGE ]]; then
-        make_image "$root" "$stamp" "$apps"
+    if ! find_image "$prefix" "$glibc"; then
+        make_image "$root" "$stamp" "$apps" "$prefix"
         remove_unused "$apps" "$stamp"
     fi
     exec 9<&-
@@ -56,6 +70,9 @@ make_image() {
     [[ -e $root/corelink-host/target/corelink/runtime/lib/corelink.aot ]] \
         || say "the class cache could not be created, so each start takes a few seconds longer (log: $log)"
     [[ $(source_stamp "$root") == "$stamp" ]] || end "$FAILED" "The sources changed during the build. Run it again."
+    # A toolchains.xml can make Maven take another JDK, whose image may exist.
+    IMAGE=$4$(needed_glibc "$root/corelink-host/target/corelink/runtime")
+    [[ ! -d $IMAGE ]] || return 0
     as_owner "$root" rm -rf "$apps/.new"
     as_owner "$root" cp -a "$root/corelink-host/target/corelink" "$apps/.new"
     as_owner "$root" mv -T "$apps/.new" "$IMAGE"

@@ -15,6 +15,13 @@ readonly JDK_ADVICE="You can also install a JDK $JDK_VERSION yourself \
 HOME=${HOME:-$(getent passwd "$EUID" | cut -d: -f6)}
 export HOME
 
+# need_maven can choose another one.
+MVN=mvn
+
+# shellcheck source=corelink-host/src/main/sh/glibc.sh
+source "${BASH_SOURCE[0]%/*}/glibc.sh"
+# shellcheck source=corelink-host/src/main/sh/download.sh
+source "${BASH_SOURCE[0]%/*}/download.sh"
 # shellcheck source=corelink-host/src/main/sh/temurin.sh
 source "${BASH_SOURCE[0]%/*}/temurin.sh"
 
@@ -80,16 +87,17 @@ is_foreign_jdk() {
     grep -qsE "^OS_ARCH=\"($other)\"" "$1/release"
 }
 
-# find_jdk: sets JDK to a folder; fails if there is none.
+# find_jdk [GLIBC]: sets JDK to the folder of one that runs with this glibc, or with the host's; fails if there is none.
 find_jdk() {
-    local candidate on_path="" user_home=$HOME
+    local candidate on_path="" user_home=$HOME glibc
+    glibc=${1:-$(host_glibc)} || exit
     if [[ -n ${SUDO_USER:-} ]]; then
         user_home=$(getent passwd "$SUDO_USER" | cut -d: -f6) || user_home=$HOME
     fi
     on_path=$(command -v javac) && on_path=$(readlink -f "$on_path") && on_path=${on_path%/bin/javac}
     for candidate in "${JAVA_HOME:-}" /usr/lib/jvm/* /usr/java/* /opt/*jdk* /opt/java/* \
-        "$user_home"/.sdkman/candidates/java/* "$user_home"/.jdks/* "$on_path" "$(jdk_cache)"/jdk-*; do
-        if [[ -n $candidate ]] && is_jdk "$candidate"; then
+        "$user_home"/.sdkman/candidates/java/* "$user_home"/.jdks/* "$on_path" "$(download_cache)"/jdk-*; do
+        if [[ -n $candidate ]] && is_jdk "$candidate" && (($(needed_glibc "$candidate") <= glibc)); then
             JDK=$candidate
             return 0
         fi
@@ -164,6 +172,31 @@ need_jdk() {
     find_jdk || end "$PREREQUISITE_MISSING" "A JDK $JDK_VERSION was installed but is not found. $JDK_ADVICE"
 }
 
+# For a runtime that goes to other nodes. Any JDK will do if Temurin can't be downloaded.
+prefer_portable_jdk() {
+    find_jdk "$PORTABLE_GLIBC" && return
+    say "A JDK $JDK_VERSION that also runs on older systems is missing"
+    (install_temurin) && find_jdk "$PORTABLE_GLIBC" && return
+    need_jdk
+    say "Using $JDK instead."
+}
+
+# Sets MVN.
+need_maven() {
+    local downloaded
+    command -v mvn >/dev/null && return
+    downloaded=$(download_cache)/maven-$MAVEN_VERSION/bin/mvn
+    if [[ ! -x $downloaded ]]; then
+        if command -v apt-get >/dev/null && can_install maven; then
+            install_packages Maven maven
+            return
+        fi
+        say "Maven is missing, and ${NOT_INSTALLABLE:-this system has no apt-get}"
+        download download_maven
+    fi
+    MVN=$downloaded
+}
+
 # need_modules ARCHITECTURE: sets JMODS to the modules of a JDK for another architecture, from which jlink makes a runtime.
 need_modules() {
     find_modules "$1" && return
@@ -194,12 +227,22 @@ need_pam() {
         || install_packages "Linux-PAM" libpam0g
 }
 
+# The build's JVMs have their own heaps and collectors, and don't start with a second choice. Other options stay, such as a proxy.
+drop_jvm_tuning() {
+    local name value
+    for name in JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; do
+        value=$(sed -E 's/(^|[[:space:]])-X(X:|m[snx])[^[:space:]]*//g' <<<"${!name:-}")
+        if [[ $value == *[![:space:]]* ]]; then export "$name=$value"; else unset "$name"; fi
+    done
+}
+
 # maven FOLDER ARGUMENTS...: in FOLDER, on our JDK. Java needs this locale for paths with characters outside of ASCII.
-maven() {
+maven() (
     local folder=$1
     shift
-    as_owner "$folder" env JAVA_HOME="$JDK" LC_ALL=C.UTF-8 mvn -B --no-transfer-progress -f "$folder/pom.xml" "$@"
-}
+    drop_jvm_tuning
+    as_owner "$folder" env JAVA_HOME="$JDK" LC_ALL=C.UTF-8 "$MVN" -B --no-transfer-progress -f "$folder/pom.xml" "$@"
+)
 
 # remove_stale_classes ROOT: Maven keeps the classes of sources that were moved or deleted, and the server would load them.
 remove_stale_classes() {

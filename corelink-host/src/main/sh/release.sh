@@ -18,6 +18,7 @@ source "${BASH_SOURCE[0]%/*}/image.sh"
 release() (
     local root=$1 work file
     need_command dpkg dpkg-deb
+    prefer_portable_jdk
     need_modules "$(other_architecture)"
     work=$(mktemp -d)
     trap 'rm -rf "$work"' EXIT
@@ -38,6 +39,7 @@ release() (
     rm -rf "$root/target/release" "$root/target/.release"
     cp -r "$work/first/release" "$root/target/.release"
     mv "$root/target/.release" "$root/target/release"
+    say "on this architecture, it needs $(describe_glibc "$(needed_glibc "$JDK")")"
     say "two builds are equal; the release is in $root/target/release"
 )
 
@@ -77,7 +79,7 @@ release_build() {
     umask 022
     mkdir -p "$2/release"
     copy_sources "$1" "$sources"
-    JAVA_HOME=$JDK mvn -B --no-transfer-progress -q -f "$sources/pom.xml" -Prelease -Dmaven.test.skip=true package \
+    JAVA_HOME=$JDK "$MVN" -B --no-transfer-progress -q -f "$sources/pom.xml" -Prelease -Dmaven.test.skip=true package \
         >"$log" 2>&1 || release_failed "$log"
     # shellcheck source=/dev/null # version=... and package=...
     source <("$sources/corelink-host/src/main/sh/version")
@@ -219,9 +221,11 @@ debian_package() {
     # It's no conffile, which would stay after a removal. needrestart only reads /etc.
     cp "$tree$home/share/systemd/needrestart.conf" "$tree/etc/needrestart/conf.d/corelink.conf"
     cp "$1/NOTICE" "$tree/usr/share/doc/corelink/copyright"
-    install -m 0755 "$scripts"/{postinst,postrm,prerm} "$tree/DEBIAN"
+    install -m 0755 "$scripts"/{preinst,postinst,postrm,prerm} "$tree/DEBIAN"
     size=$(find "$tree" -type f -printf '%s\n' | awk '{ n += $1 } END { print int(n / 1024) }')
-    sed -e "s/@version@/$4/" -e "s/@size@/$size/" -e "s/@architecture@/$architecture/" "$scripts/control" >"$tree/DEBIAN/control"
+    # With a plain dependency, dpkg would replace the installed files before it checks glibc.
+    sed -e "s/@version@/$4/" -e "s/@size@/$size/" -e "s/@architecture@/$architecture/" -e "s/^Pre-Depends: libc6/& (>= 2.$(needed_glibc "$tree$home"))/" \
+        "$scripts/control" >"$tree/DEBIAN/control"
     # Some versions of Debian cannot read zstd.
     dpkg-deb -Zgzip "-z$GZIP_LEVEL" --root-owner-group --build "$tree" "$2/release/corelink_$4_$architecture.deb"
 }

@@ -35,6 +35,8 @@ class LauncherIT {
                 "docker/Dockerfile",
                 "corelink-host/src/main/sh/prerequisites.sh",
                 "corelink-host/src/main/sh/temurin.sh",
+                "corelink-host/src/main/sh/download.sh",
+                "corelink-host/src/main/sh/glibc.sh",
                 "corelink-host/src/main/sh/build.sh")) {
             Files.createDirectories(clone.resolve(file).getParent());
             Files.copy(SOURCES.resolve(file), clone.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);

@@ -10,6 +10,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launchers in a home directory that nodes with different CPUs share. {@code CPU} is what {@code uname -m} prints. */
 class SharedHomeTest {
@@ -23,7 +25,7 @@ class SharedHomeTest {
         . "$SOURCES/corelink-host/src/main/sh/prerequisites.sh"
         . "$SOURCES/corelink-host/src/main/sh/build.sh"
         need_jdk() { :; }
-        need_command() { :; }
+        need_maven() { :; }
         maven() {
             echo "$CPU" >>builds
             mkdir -p corelink-host/target/corelink/runtime/lib
@@ -104,5 +106,26 @@ class SharedHomeTest {
         install("arm", (char) 0xb7);
         Files.createSymbolicLink(home.resolve("current-aarch64"), Path.of("arm"));
         assertThat(bash("CPU=aarch64 intel/bin/corelink --version")).isEqualTo("arm\nexit 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GLIBC_2.2.5 GLIBC_2.9 GLIBCXX_3.4.40, glibc 2.17 or later (from Ubuntu 20.04 and Debian 11 on)",
+        "GLIBC_2.35 GLIBC_2.4, glibc 2.35 or later (from Ubuntu 22.04 and Debian 12 on)",
+        "GLIBC_2.34 GLIBC_ABI_DT_RELR, glibc 2.36 or later (from Ubuntu 24.04 and Debian 12 on)",
+        "GLIBC_2.50, glibc 2.50 or later"
+    })
+    void newestSymbolVersionSaysWhereARuntimeWorks(String symbols, String text) throws Exception {
+        program("jdk/lib/server/libjvm.so", symbols.replace(' ', '\0'));
+        assertThat(bash(CLONE + "ln -s jdk link; describe_glibc $(needed_glibc link)"))
+                .isEqualTo(text + "\nexit 0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"target/site/index.html, 1", "src/site/markdown/jobs.md, 2", "CHANGELOG.md, 2"})
+    void manualIsASourceAndItsSiteIsNot(String file, int builds) throws Exception {
+        assertThat(bash(CLONE + "start x86_64; install -D NOTICE " + file + "; start x86_64"))
+                .endsWith("exit 0");
+        assertThat(Files.readAllLines(home.resolve("builds"))).hasSize(builds);
     }
 }
