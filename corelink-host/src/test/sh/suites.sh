@@ -106,8 +106,3 @@ choose_real() {
     done
     ((${#real_classes[@]} > 0)) || end "$USAGE" "No test class needs only these programs: $*"
 }
-
-# classes_with PATTERN: prints the test classes whose source matches.
-classes_with() {
-    sources | xargs -d '\n' grep -lE "$1" | class_names
-}

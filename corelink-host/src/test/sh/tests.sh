@@ -15,14 +15,14 @@ forks=
 
 # Maven as the calling user, because the system tests need root. Its own libraries would cause warnings of this JDK.
 build() {
-    JAVA_HOME=$JDK MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}" mvn -B --no-transfer-progress -f "$ROOT/pom.xml" "${settings[@]}" "$@"
+    JAVA_HOME=$JDK MAVEN_OPTS="--sun-misc-unsafe-memory-access=allow ${MAVEN_OPTS:-}" "$MVN" -B --no-transfer-progress -f "$ROOT/pom.xml" "${settings[@]}" "$@"
 }
 
 # use_sandbox: sets TEST_JVM.
 use_sandbox() {
     export CORELINK_JDK=$JDK
     TEST_JVM=$ROOT/corelink-host/src/test/sh/sandbox/bin/java
-    unshare --mount --net --uts true || end "$PREREQUISITE_MISSING" "The tests need mount and network namespaces, which the kernel" \
+    unshare --mount --net --uts --pid --fork true || end "$PREREQUISITE_MISSING" "The tests need mount, PID and network namespaces, which the kernel" \
         "refuses here. In a container, start it with the option --privileged"
 }
 
@@ -30,6 +30,8 @@ use_sandbox() {
 is_current() {
     local version=$ROOT/corelink-webapp/target/classes/org/corelink/server/version.properties
     [[ -e $1 && -e $version && $(<"$version") == "$("$ROOT/corelink-host/src/main/sh/version")" ]] || return
+    # Nodes with different releases can share a clone.
+    (($(needed_glibc "$ROOT/corelink-host/target/corelink") <= $(host_glibc))) || return
     [[ -z $(cd "$ROOT" && find "$version" ./*.md NOTICE LICENSE {.,corelink-*}/pom.xml corelink-*/src/main docker src -cnewer "$1") ]]
 }
 
@@ -80,8 +82,27 @@ class_names() {
     sed -E 's/\.(java|xml)$//; s/.*[/.-]//' | sort -u
 }
 
-# test_module MODULE CLASS...: compiles and runs tests. The modules run in parallel, so they only read the built application.
+# classes_with PATTERN: prints the test classes whose source matches.
+classes_with() {
+    sources | { xargs -d '\n' grep -lE "$1" || true; } | class_names
+}
+
+# test_module MODULE CLASS...: a JVM can't leave its PID namespace, so the classes that need the machine's get their own run of Maven.
 test_module() {
+    local class isolated=() shared=() files annotated code=0
+    files=$(sources "${@:2}" | grep -F "/corelink-$1/src/")
+    annotated=" $(classes_with '^@NeedsMachinePids' | xargs) "
+    for class in "${@:2}"; do
+        [[ $files == *"/${class%%#*}.java"* ]] || continue
+        if [[ $annotated == *" ${class%%#*} "* ]]; then shared+=("$class"); else isolated+=("$class"); fi
+    done
+    ((${#isolated[@]} == 0)) || test_classes "$1" "${isolated[@]}" || code=$?
+    ((${#shared[@]} == 0)) || CORELINK_MACHINE_PIDS=yes test_classes "$1" "${shared[@]}" || code=$?
+    return "$code"
+}
+
+# test_classes MODULE CLASS...: compiles and runs tests. The modules run in parallel, so they only read the built application.
+test_classes() {
     local class unit=NONE integration=NONE options=() image=${CORELINK_TESTED_IMAGE:-$ROOT/corelink-host/target/corelink}
     for class in "${@:2}"; do
         if [[ ${class%%#*} == *Test ]]; then unit+=,$class; else integration+=,$class; fi

@@ -27,6 +27,12 @@ public final class Sandbox implements BeforeAllCallback, BeforeEachCallback {
         require("CLASS");
     }
 
+    /** A number that no other running test JVM has. Process IDs repeat between sandboxes. */
+    public static long id() {
+        String id = System.getenv("CORELINK_SANDBOX_ID");
+        return id == null ? ProcessHandle.current().pid() : Long.parseLong(id);
+    }
+
     private static void require(String testClass) {
         if (!isInside()) {
             throw new IllegalStateException("This test needs root or a browser, so it only runs in the test sandbox."

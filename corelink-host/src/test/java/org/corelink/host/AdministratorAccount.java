@@ -8,11 +8,11 @@ import org.corelink.testing.Sandbox;
 
 /** A real Linux account, which the consoles of a test take for an administrator's. Needs root. */
 public final class AdministratorAccount implements AutoCloseable {
-    public static final String NAME = "corelink-ad-" + ProcessHandle.current().pid();
+    public static final String NAME = "corelink-ad-" + Sandbox.id();
     public static final String PASSWORD = "Pw-" + Long.toHexString(System.nanoTime());
 
     /** Processes of other test runs on this host have other user ids, even if those have accounts of their own. */
-    private static final long FIRST_ID = 10_000 + ProcessHandle.current().pid() % 40_000;
+    private static final long FIRST_ID = 10_000 + Sandbox.id() % 40_000;
 
     private AdministratorAccount() {}
 

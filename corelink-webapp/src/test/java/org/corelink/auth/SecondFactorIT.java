@@ -19,6 +19,7 @@ import org.corelink.server.TestBrowser;
 import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Sandbox;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,8 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsRoot
 @NeedsBrowser
 class SecondFactorIT {
-    private static final String SERVICE =
-            "corelink-code-" + ProcessHandle.current().pid();
+    private static final String SERVICE = "corelink-code-" + Sandbox.id();
     private static final Path RULES = Path.of("/etc/pam.d", SERVICE);
     private static final Path PICTURES = Path.of("target/screenshots");
     private static final String CODE = "123456";

@@ -20,7 +20,7 @@ import org.corelink.testing.Sandbox;
  */
 public record TestAccount(String name, String password) implements AutoCloseable {
     /** Processes of other test runs on this host have other user ids, even if those have accounts of their own. */
-    private static final long FIRST_ID = 10_000 + ProcessHandle.current().pid() % 40_000;
+    private static final long FIRST_ID = 10_000 + Sandbox.id() % 40_000;
 
     /** An exit code of userdel. */
     private static final int NO_SUCH_USER = 6;
@@ -33,7 +33,7 @@ public record TestAccount(String name, String password) implements AutoCloseable
     public static TestAccount create(String purpose) throws IOException {
         Sandbox.require();
         removeLeftovers(purpose);
-        String name = purpose + "-" + ProcessHandle.current().pid();
+        String name = purpose + "-" + Sandbox.id();
         new TestAccount(name, "").removeIfThere();
         Shell.run(
                 "useradd",

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import org.corelink.testing.Sandbox;
 
 /** The Debian package of the built application, packed once for each JVM. */
 final class DebianPackage {
-    private static final Path DIRECTORY = BootedHost.SOURCES.resolve(
-            "corelink-host/target/test-package-" + ProcessHandle.current().pid());
+    private static final Path DIRECTORY =
+            BootedHost.SOURCES.resolve("corelink-host/target/test-package-" + Sandbox.id());
     private static boolean built;
 
     private DebianPackage() {}

@@ -14,8 +14,7 @@ public final class SandboxDocker implements BeforeAllCallback, AfterAllCallback 
     /** A minimal Debian that the engine has. */
     public static final String BASE_IMAGE = "corelink-test-base:stable";
 
-    private static final Path DATA =
-            Path.of("target/docker-" + ProcessHandle.current().pid()).toAbsolutePath();
+    private static final Path DATA = Path.of("target/docker-" + Sandbox.id()).toAbsolutePath();
 
     @Override
     public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {

@@ -32,6 +32,7 @@ import org.corelink.auth.pam.PamSupervisor.PamProcess;
 import org.corelink.server.Shell;
 import org.corelink.server.TestAccount;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Sandbox;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -42,8 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 180, unit = TimeUnit.SECONDS)
 @NeedsRoot
 class PamProcessIT {
-    private static final String SERVICE =
-            "corelink-it-" + ProcessHandle.current().pid();
+    private static final String SERVICE = "corelink-it-" + Sandbox.id();
     private static final Path SERVICE_FILE = Path.of("/etc/pam.d", SERVICE);
 
     private static final int STAYS_OPEN = 28;

@@ -18,6 +18,7 @@ import org.corelink.auth.access.TokenFile;
 import org.corelink.node.gpu.FakeNode;
 import org.corelink.node.gpu.nvml.FakeNvml;
 import org.corelink.server.Shell;
+import org.corelink.testing.Sandbox;
 
 /** The files of a made-up host with a driver, {@code /proc}, {@code /sys} and a clock that tests change. It has rebooted after a crash. */
 final class FaultyHost {
@@ -31,7 +32,7 @@ final class FaultyHost {
     private static final Duration AHEAD = Duration.ofHours(45);
 
     /** The console sees all processes of the machine. Those of real GPUs and of other test runs must not have this device of GPU 1 open. */
-    private static final long DEVICE = 1_000 + ProcessHandle.current().pid() % 9_000;
+    private static final long DEVICE = 1_000 + Sandbox.id() % 9_000;
 
     private final Path folder;
     private final FakeNvml driver;

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.corelink.server.Shell;
+import org.corelink.testing.Sandbox;
 
 /**
  * A host of its own, where a time service finds its usual ports free: a network namespace. There is an NTP server in it.
@@ -31,7 +32,7 @@ final class ClockHost implements AutoCloseable {
     /** The first answers of a JVM are late, which a time service would take for a long way. */
     private static final int WARM_UP = 20;
 
-    private static final String NAME = "cl-clock-" + ProcessHandle.current().pid();
+    private static final String NAME = "cl-clock-" + Sandbox.id();
 
     private final Path folder;
     private final Path guard;
