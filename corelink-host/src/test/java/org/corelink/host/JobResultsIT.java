@@ -220,4 +220,41 @@ class JobResultsIT {
             Shell.run("umount", "--lazy", data.toString());
         }
     }
+
+    @Test
+    void waitLeavesOutAForegroundJobThatHasJustFailed() throws Exception {
+        assertThat(node.as(
+                        BEN,
+                        "corelink run --name front-a sh -c 'exit 3' 2>/dev/null; corelink run -d --name"
+                                + " front-b sleep 3 >/dev/null; corelink wait name:front"))
+                .matches("\\S+ \\(front-b\\) finished: exit code 0\n0");
+    }
+
+    @Test
+    void waitIncludesAForegroundJobThatIsStillRunning() throws Exception {
+        assertThat(node.as(
+                        BEN,
+                        "corelink run --name beside sh -c 'touch up; sleep 3; exit 3' & until [ -e up ]; do"
+                                + " sleep 0.1; done; corelink wait name:beside"))
+                .endsWith("(beside) failed: exit code 3\n3");
+    }
+
+    @Test
+    void waitLeavesOutWhatAnEarlierWaitHasGivenTheSameUserAlsoAfterARestart() throws Exception {
+        String given = node.submit(BEN, "--name part-a sh -c 'exit 5'");
+        String unseen = node.submit(BEN, "--name part-b sh -c 'exit 6'");
+        node.submit(BEN, "--name part-c sh -c 'until [ -e last ]; do sleep 0.1; done'");
+        assertThat(node.as(BEN, "corelink wait " + given)).endsWith("\n5");
+        assertThat(node.as("0", "corelink wait " + unseen)).endsWith("\n6");
+        node.host.killConsole();
+        node.host.startConsole();
+        eventually(() -> assertThat(node.as("0", "corelink jobs name:part-c")).contains("1 running"));
+        assertThat(node.as(
+                        BEN,
+                        "set -o pipefail; corelink wait name:part | { read -r line; echo $line; touch last; cat; }"))
+                .contains("(part-b) failed", "(part-c) finished")
+                .doesNotContain("part-a")
+                .endsWith("\n6");
+        assertThat(node.as(BEN, "corelink wait " + given)).endsWith("\n5");
+    }
 }

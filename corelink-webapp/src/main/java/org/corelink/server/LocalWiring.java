@@ -11,6 +11,7 @@ import org.corelink.feature.terminal.ServerFacts;
 import org.corelink.feature.terminal.ServerFacts.Launch;
 import org.corelink.feature.terminal.TerminalFeature;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.command.ReportedResults;
 import org.corelink.job.kill.JobKiller;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.server.config.BrowserAccess;
@@ -70,7 +71,8 @@ final class LocalWiring {
                         () -> console.get(JobTracker.class),
                         console.get(SlurmListing.class),
                         console.get(JobKiller.class),
-                        request -> console.get(Api.class).answer(request)));
+                        request -> console.get(Api.class).answer(request)),
+                new ReportedResults(config.data()));
     }
 
     static Launch launch(ServerConfig config) {

@@ -20,6 +20,7 @@ import org.corelink.job.command.JobSyntax;
 import org.corelink.job.command.JobsAction;
 import org.corelink.job.command.KillAction;
 import org.corelink.job.command.LogsAction;
+import org.corelink.job.command.ReportedResults;
 import org.corelink.job.command.RerunAction;
 import org.corelink.job.command.SweepResults;
 import org.corelink.job.command.WaitAction;
@@ -51,7 +52,7 @@ public final class TerminalFeature implements Feature {
 
     private final ServerFacts server;
     private final Sources sources;
-    private final SweepResults sweeps = new SweepResults();
+    private final SweepResults sweeps;
 
     /** Where the data comes from. All of it is asked for at the time of a command. */
     public record Sources(
@@ -63,9 +64,10 @@ public final class TerminalFeature implements Feature {
             JobKiller killer,
             Function<ApiRequest, ApiResponse> api) {}
 
-    public TerminalFeature(ServerFacts server, Sources sources) {
+    public TerminalFeature(ServerFacts server, Sources sources, ReportedResults reported) {
         this.server = server;
         this.sources = sources;
+        sweeps = new SweepResults(reported, sources.killer()::runProcesses);
     }
 
     @Override

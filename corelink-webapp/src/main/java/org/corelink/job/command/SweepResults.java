@@ -1,11 +1,10 @@
 package org.corelink.job.command;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.job.JobLabels;
@@ -15,20 +14,22 @@ import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.Replicas;
 import org.corelink.job.cluster.Sweeps;
 import org.corelink.job.slurm.SlurmLookup;
+import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
-/** Finds the results that belong to a {@code wait} although they were there before it. Thread-safe. */
+/**
+ * Finds the results that belong to a {@code wait} although they were there before it. No user gets a result twice: a foreground {@code run}
+ * has given it, and so has an earlier {@code wait}. Thread-safe.
+ *
+ * @param processes those of this node's unfinished jobs, by their numbers
+ */
 @Impure
-public final class SweepResults {
-    /** When a wait of each user last ended with none of their jobs left. A script's next sweep can follow immediately, and is another one. */
-    private final Map<String, Instant> completed = new ConcurrentHashMap<>();
-
+public record SweepResults(ReportedResults reported, Supplier<Map<Long, RunningProcess>> processes) {
     /** The ended jobs that were submitted together with these, on any node. Their user has dealt with those that were killed or rerun. */
     Set<JobId> of(Set<JobId> active, JobLookup jobs) {
         Set<String> users = jobs.records(active).values().stream()
                 .map(job -> job.labels().user())
                 .collect(Collectors.toSet());
-        Instant seen = completed.getOrDefault(jobs.caller().person(), Instant.MIN);
         List<JobPart> parts = new ArrayList<>(jobs.tracker()
                 .records(
                         jobs.now().minus(Replicas.KEPT),
@@ -37,31 +38,51 @@ public final class SweepResults {
         return Sweeps.find(parts, part -> part.record().labels().user()).stream()
                 .filter(sweep -> sweep.stream().map(JobId::of).anyMatch(active::contains))
                 .flatMap(List::stream)
-                .filter(part -> isNews(part.record(), seen))
+                .filter(part -> isUnreported(part, jobs))
                 .map(JobId::of)
                 .collect(Collectors.toSet());
     }
 
-    private static boolean isNews(JobRecord job, Instant seen) {
+    private boolean isUnreported(JobPart part, JobLookup jobs) {
+        JobRecord job = part.record();
         JobResult result = job.result();
         JobLabels.Stored stored = job.labels().stored();
         return result != null
-                && job.submitted().isAfter(seen)
+                && !isCallersForeground(job, jobs)
+                && !reported.contains(jobs.caller().person(), JobId.of(part), job.submitted(), jobs.now())
                 && result.cause() != JobResult.Cause.KILLED
                 && result.cause() != JobResult.Cause.CANCELLED
                 && (stored == null || stored.rerunAs().isEmpty());
     }
 
-    /** A wait has reported its last job. */
-    void onCompleted(JobLookup jobs) {
+    private static boolean isCallersForeground(JobRecord job, JobLookup jobs) {
+        return job.labels().starter() == JobLabels.Starter.RUN && jobs.isCallers(job);
+    }
+
+    /** The caller's foreground jobs among these whose command may have exited. A record only ends a moment after that. */
+    Set<JobId> returned(Set<JobId> ids, JobLookup jobs) {
+        Map<Long, RunningProcess> running = processes.get();
+        return jobs.records(ids).entrySet().stream()
+                .filter(job -> isCallersForeground(job.getValue(), jobs))
+                .map(Map.Entry::getKey)
+                .filter(id -> !jobs.isHere(id)
+                        || Stream.ofNullable(running.get(id.number())).noneMatch(RunningProcess::isThere))
+                .collect(Collectors.toSet());
+    }
+
+    /** A wait has reported these jobs. If it's complete and its user has no job left, a sweep that follows immediately is another one. */
+    void onReported(List<JobId> ids, boolean isComplete, JobLookup jobs) {
         String user = jobs.caller().person();
-        if (Stream.concat(
-                        jobs.tracker().all().stream(),
-                        jobs.slurm().unrecorded().stream().map(SlurmLookup.Unrecorded::status))
-                .noneMatch(status -> !status.state().isOver()
-                        && status.job().wasQueued()
-                        && status.job().user().equals(user))) {
-            completed.put(user, jobs.now());
+        if (isComplete
+                && Stream.concat(
+                                jobs.tracker().all().stream(),
+                                jobs.slurm().unrecorded().stream().map(SlurmLookup.Unrecorded::status))
+                        .noneMatch(status -> !status.state().isOver()
+                                && status.job().wasQueued()
+                                && status.job().user().equals(user))) {
+            reported.addAll(user, jobs.now());
+        } else {
+            reported.add(user, ids, jobs.now());
         }
     }
 }

@@ -34,7 +34,7 @@ import org.corelink.ui.terminal.SshTarget;
 @Impure
 public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResults sweeps) {
 
-    /** A job that was just submitted to another node is listed here within this time. */
+    /** A job that was just submitted to another node is listed here within this time, and one that has exited is over. */
     private static final Duration ARRIVAL = Duration.ofSeconds(2);
 
     public LocalReply run() throws CommandException, InterruptedException {
@@ -64,8 +64,8 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
             done++;
         }
         List<JobId> rest = ids.subList(done, ids.size());
+        sweeps.onReported(ids.subList(0, done), rest.isEmpty(), jobs);
         if (rest.isEmpty()) {
-            sweeps.onCompleted(jobs);
             return steps.reply();
         }
         boolean isFirst = ClientSteps.since(arguments).isEmpty();
@@ -164,15 +164,22 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         }
         Set<JobId> active = new HashSet<>(active(jobs, words));
         JobLookup latest = jobs;
-        if (jobs.view().nodes().stream()
-                .anyMatch(node ->
-                        !node.self() && node.isAlive() && RecordHead.of(node).isPresent())) {
+        Set<JobId> returned = sweeps.returned(active, jobs);
+        if (!returned.isEmpty()
+                || jobs.view().nodes().stream()
+                        .anyMatch(node -> !node.self()
+                                && node.isAlive()
+                                && RecordHead.of(node).isPresent())) {
             Thread.sleep(ARRIVAL);
             latest = jobs.refreshed();
             List<JobId> located = latest.locate(List.copyOf(active));
             active.clear();
             active.addAll(located);
             active.addAll(active(latest, words));
+            // One that has left processes on its GPUs is still worth waiting for.
+            latest.records(returned).entrySet().stream()
+                    .filter(job -> job.getValue().isOver())
+                    .forEach(job -> active.remove(job.getKey()));
         }
         if (active.isEmpty()) {
             throw CommandException.usage("No queued or running job matches this search."

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -35,6 +37,7 @@ import org.corelink.node.usage.ExitReason;
 import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.CommandArguments;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the commands make of Slurm's list beside the records. {@code SlurmEngineIT} has the real Slurm. */
 class SlurmIdsTest implements SlurmCluster {
@@ -130,11 +133,14 @@ class SlurmIdsTest implements SlurmCluster {
                 .toList();
     }
 
+    @TempDir
+    private Path dataDirectory;
+
     private String waitFor(String... words) throws Exception {
         return new WaitAction(
                         lookup("anna", Role.VIEWER),
                         CommandArguments.parse(JobSyntax.WAIT, List.of(words)),
-                        new SweepResults())
+                        new SweepResults(new ReportedResults(dataDirectory), Map::of))
                 .run()
                 .output();
     }
