@@ -1,6 +1,7 @@
 package org.corelink.host.cli;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +15,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code corelink backup}: saves the data folder in a file for {@link RestoreCommand}. */
-@Command(footer = {"corelink backup corelink-backup.tar.gz", "sudo corelink backup corelink-backup.tar.gz"})
+@Command(
+        footer = {"corelink backup corelink-backup.tar.gz", "sudo corelink backup /var/backups/corelink-backup.tar.gz"})
 final class BackupCommand extends HostCommand {
     /** The directory for backups in the volume of a container. */
     private static final String IN_VOLUME = "backups";
@@ -52,11 +54,14 @@ final class BackupCommand extends HostCommand {
             terminal.printError(e.getMessage() + ". Nothing was saved.");
             return ExitCode.FAILED;
         } catch (IOException e) {
-            terminal.printError(
-                    "Can't write " + file.toAbsolutePath() + ": " + FileErrors.reason(e) + ". Nothing was saved. "
-                            + (container.isPresent()
-                                    ? "The container has no access to the host's directories. Give a file name without"
-                                            + " a directory."
+            terminal.printError("Can't write " + file.toAbsolutePath() + ": " + FileErrors.reason(e)
+                    + ". Nothing was saved. "
+                    + (container.isPresent()
+                            ? "The container has no access to the host's directories. Give a file name without"
+                                    + " a directory."
+                            : e instanceof AccessDeniedException
+                                            && context.host().process().root()
+                                    ? FileAccess.ROOT_SQUASH + " Choose a local directory, such as /var/backups."
                                     : "Choose a directory you can write to."));
             return ExitCode.FAILED;
         }

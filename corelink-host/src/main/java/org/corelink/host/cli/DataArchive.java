@@ -51,13 +51,7 @@ final class DataArchive {
         unfinished.toFile().deleteOnExit();
         try {
             PrivateFile.giveToOwnerOfFolder(unfinished);
-            List<String> command = new ArrayList<>(List.of("tar", "-C", folder.toString()));
-            excluded.forEach(each -> command.add("--exclude=" + each));
-            command.addAll(List.of("-czf", unfinished.toString(), "."));
-            ProgramResult result = runner.run(new Command(command, TIME));
-            if (!result.isSuccess() && !(result instanceof Ended ended && ended.exitCode() == FILES_CHANGED)) {
-                throw new ArchiveException(result);
-            }
+            requirePacked(runner.run(new Command(tar(folder, excluded, unfinished.toString()), TIME)));
             PrivateFile.sync(unfinished);
             PrivateFile.move(unfinished, file);
         } finally {
@@ -65,12 +59,43 @@ final class DataArchive {
         }
     }
 
-    /** Unpacks the file. The files keep their permissions, and belong to the user of this process. */
-    void unpack(Path folder) throws ArchiveException, InterruptedException {
-        ProgramResult result = runner.run(new Command(
-                List.of("tar", "-C", folder.toString(), "--no-same-owner", "-xpzf", file.toString()), TIME));
+    /** Creates the file from an archive or a directory that only this user can read, as on NFS with root_squash. Needs root. */
+    void copyAs(String user, Path source, List<String> excluded) throws ArchiveException, InterruptedException {
+        String path = source.toAbsolutePath().toString();
+        List<String> command =
+                new ArrayList<>(List.of("sh", "-c", "exec runuser -u \"$@\" >\"$0\"", file.toString(), user, "--"));
+        if (runner.run(Command.of("runuser", "-u", user, "--", "test", "-d", path))
+                .isSuccess()) {
+            command.addAll(tar(source.toAbsolutePath(), excluded, "-"));
+            requirePacked(runner.run(new Command(command, TIME)));
+        } else {
+            command.addAll(List.of("cat", path));
+            requireSuccess(runner.run(new Command(command, TIME)));
+        }
+    }
+
+    private static List<String> tar(Path folder, List<String> excluded, String output) {
+        List<String> command = new ArrayList<>(List.of("tar", "-C", folder.toString()));
+        excluded.forEach(each -> command.add("--exclude=" + each));
+        command.addAll(List.of("-czf", output, "."));
+        return command;
+    }
+
+    private static void requirePacked(ProgramResult result) throws ArchiveException {
+        if (!(result instanceof Ended ended && ended.exitCode() == FILES_CHANGED)) {
+            requireSuccess(result);
+        }
+    }
+
+    private static void requireSuccess(ProgramResult result) throws ArchiveException {
         if (!result.isSuccess()) {
             throw new ArchiveException(result);
         }
+    }
+
+    /** Unpacks the file. The files keep their permissions, and belong to the user of this process. */
+    void unpack(Path folder) throws ArchiveException, InterruptedException {
+        requireSuccess(runner.run(new Command(
+                List.of("tar", "-C", folder.toString(), "--no-same-owner", "-xpzf", file.toString()), TIME)));
     }
 }

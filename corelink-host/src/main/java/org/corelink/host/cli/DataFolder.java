@@ -1,6 +1,7 @@
 package org.corelink.host.cli;
 
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -54,6 +55,11 @@ record DataFolder(Path path, Origin origin, String source) {
 
     /** Without this check, another user's directory would look empty. */
     void requireAccess(Host host) throws IOException {
+        if (host.process().user().sudo() && FileAccess.isDenied(path, AccessMode.WRITE)) {
+            throw new IOException(
+                    "Can't use the data directory " + path + ": Permission denied. " + FileAccess.ROOT_SQUASH
+                            + " Run the command without sudo, or choose a local directory with --data DIR.");
+        }
         if (Files.isDirectory(path) && !Files.isExecutable(path)) {
             throw new IOException("Can't open the data directory " + path + ", which belongs to "
                     + Files.getOwner(path).getName()

@@ -1,6 +1,7 @@
 package org.corelink.host.cli;
 
 import java.io.IOException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +49,13 @@ final class RestoreCommand extends HostCommand {
             terminal.printProgress("  " + container.get().restoreCommand(backupName()));
             return ExitCode.FAILED;
         }
-        if (!Files.isReadable(source)) {
+        boolean isDenied = FileAccess.isDenied(source, AccessMode.READ);
+        if (isDenied && !context.host().process().user().sudo()) {
+            terminal.printError("Can't read " + source
+                    + ": Permission denied. Run the command with sudo from its owner's account.");
+            return ExitCode.FAILED;
+        }
+        if (!isDenied && !Files.isReadable(source)) {
             terminal.printError(
                     "Can't read " + source + ". Specify an archive from 'corelink backup', or a data directory.");
             return ExitCode.FAILED;
@@ -68,7 +75,7 @@ final class RestoreCommand extends HostCommand {
         Path unfinished = Unfinished.in(Files.isDirectory(folder) ? folder : parent, context.runner());
         Files.createDirectory(unfinished, PrivateFile.OWNER_ONLY_FOLDER);
         try {
-            unpack(context, unfinished);
+            unpack(context, unfinished, isDenied);
             if (!Files.isDirectory(unfinished.resolve("nodes"))) {
                 terminal.printError(source + " isn't a CoreLink backup. Nothing was restored.");
                 return ExitCode.FAILED;
@@ -104,15 +111,19 @@ final class RestoreCommand extends HostCommand {
         }
     }
 
-    private void unpack(CommandContext context, Path target)
+    private void unpack(CommandContext context, Path target, boolean isDenied)
             throws IOException, ArchiveException, InterruptedException {
-        if (!Files.isDirectory(source)) {
+        if (!isDenied && !Files.isDirectory(source)) {
             new DataArchive(source, context.runner()).unpack(target);
             return;
         }
         Path copy = target.resolve(".copy.tar.gz");
         DataArchive archive = new DataArchive(copy, context.runner());
-        archive.pack(source, PROGRAMS_AND_LOCK);
+        if (isDenied) {
+            archive.copyAs(context.host().process().user().name(), source, PROGRAMS_AND_LOCK);
+        } else {
+            archive.pack(source, PROGRAMS_AND_LOCK);
+        }
         archive.unpack(target);
         Files.delete(copy);
     }

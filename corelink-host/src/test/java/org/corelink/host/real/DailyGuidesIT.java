@@ -173,8 +173,8 @@ class DailyGuidesIT {
     void backUpAndRestoreOnANewMachine() throws IOException {
         List<String> commands = commands("upgrade.md", "Backup and restore");
         String fingerprint = "sudo corelink get-ca | grep -oE '([0-9A-F]{2}:){31}[0-9A-F]{2}'";
-        ws1.runAs(ADMIN, commands.getFirst());
-        String backup = ws1.runAs(ADMIN, "sudo base64 corelink-backup.tar.gz");
+        ws1.runAs(ADMIN, String.join("\n", commands.subList(0, 2)));
+        String backup = ws1.runAs(ADMIN, "base64 corelink-backup.tar.gz");
 
         RealHost spare = lan.boot("spare");
         spare.write("/etc/sudoers.d/test", ADMIN + " ALL=(ALL) NOPASSWD: ALL\n");

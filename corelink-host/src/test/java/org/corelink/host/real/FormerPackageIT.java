@@ -50,7 +50,9 @@ class FormerPackageIT {
             host.runAs("anna", "corelink run -- true");
 
             List<String> downgrade = DocumentedCommands.under("upgrade.md", "## Downgrade");
-            host.run(String.join("\n", downgrade.subList(0, 4)).replaceFirst("\\./corelink_\\S+", "-qy ./former.deb"));
+            host.run(String.join("\n", downgrade.subList(0, 5))
+                    .replaceFirst("\\./corelink_\\S+", "former.deb")
+                    .replace("install ", "install -qy "));
             awaitVersion(host, "bfe7d44");
             await(() -> assertThat(host.get("/api/v1/reservations")).contains("before-upgrade", "after-upgrade"));
             await(() -> assertThat(host.rows("label:rack=r3", "node")).contains("ws1"));

@@ -54,7 +54,7 @@ final class GuestHost implements HostShell, AutoCloseable {
                 "/etc/systemd/network/lan.network",
                 "[Match]\nName=eth0\n[Network]\nLinkLocalAddressing=no\nAddress=" + ADDRESS + "/24\n");
         host.run("systemctl enable systemd-networkd; systemctl mask timers.target getty.target e2scrub_reap; systemctl"
-                + " disable munge slurmctld slurmd");
+                + " disable munge slurmctld slurmd nfs-server nfs-client.target rpcbind.service rpcbind.socket");
         host.addAccountsAndGpus();
         host.installCoreLink();
         outside("""

@@ -16,6 +16,8 @@ public enum CaInstallSteps {
     ANDROID("Android"),
     CHROME_OS("ChromeOS");
 
+    private static final String DEBIAN_FILE = "/usr/local/share/ca-certificates/corelink.crt";
+
     private final String title;
 
     CaInstallSteps(String title) {
@@ -61,7 +63,11 @@ public enum CaInstallSteps {
         return switch (this) {
             case DEBIAN ->
                 List.of(
-                        "sudo cp " + path + " /usr/local/share/ca-certificates/corelink.crt",
+                        // Only root can read the service's file, and on NFS only its user one in a home.
+                        file.startsWith("/var")
+                                ? "sudo cp " + path + " " + DEBIAN_FILE
+                                : "sudo tee " + DEBIAN_FILE + " <" + path + " >/dev/null",
+                        "sudo chmod 644 " + DEBIAN_FILE,
                         "sudo update-ca-certificates");
             case FEDORA -> List.of("sudo trust anchor " + path);
             case CHROME_LINUX ->
