@@ -232,7 +232,6 @@ class JobFileIT {
         node.submit(ANNA, "sleep 1000");
         eventually(() -> assertThat(node.as(ANNA, "test -s keeper")).endsWith("\n0"));
         node.host.killConsole();
-        // Not by name, because test classes that run in parallel have the same users and commands.
         assertThat(node.as(ANNA, "kill $(<keeper)")).endsWith("\n0");
         node.as("0", "rm -r " + records + "; mv saved " + records);
         node.host.startConsole();
@@ -458,7 +457,7 @@ class JobFileIT {
 
     @Test
     void serverStatesItsVersionAndRefusesWhatItDoesNotKnow() throws Exception {
-        assertThat(request(BEN, "request=fly")).matches("server 2 \\S+\nend 4 .*doesn't know the request \"fly\".*\n0");
+        assertThat(request(BEN, "request=fly")).matches("server 3 \\S+\nend 4 .*doesn't know the request \"fly\".*\n0");
         assertThat(request(BEN, "request=run priority=9")).contains("end 4 ", "doesn't know the field \"priority\"");
         assertThat(request(BEN, "request=exit code=1 code=2")).contains("end 2 ", "twice");
         assertThat(request(BEN, "request=runner")).contains("end 1 ", "gets no jobs");

@@ -100,22 +100,39 @@ public record JobRecord(
      * @param file its job file
      * @param note what its owner should know, such as why it couldn't start
      * @param logEnd the last lines of a failed job's log, up to its error
+     * @param omittedVariables the names of this node's login variables that a job from another node didn't get, separated by spaces
      */
-    public record JobCommand(String line, String directory, String log, String file, String note, String logEnd) {
+    public record JobCommand(
+            String line,
+            String directory,
+            String log,
+            String file,
+            String note,
+            String logEnd,
+            String omittedVariables) {
         public static final int MAX_PATH_LENGTH = 1_000;
         private static final int MAX_LENGTH = 400;
 
         public JobCommand {
-            line = printable(line, MAX_LENGTH + 1);
-            line = line.length() > MAX_LENGTH ? PrintableText.cut(line, MAX_LENGTH - 1) + "…" : line;
+            line = shorten(line, MAX_LENGTH);
             directory = printable(directory, MAX_LENGTH).intern();
             log = printable(log, MAX_PATH_LENGTH);
             file = printable(file, MAX_PATH_LENGTH);
             note = PrintableText.clean(note, MAX_PATH_LENGTH);
+            omittedVariables = shorten(omittedVariables, MAX_PATH_LENGTH).intern();
+        }
+
+        public JobCommand(String line, String directory, String log, String file, String note, String logEnd) {
+            this(line, directory, log, file, note, logEnd, "");
         }
 
         public JobCommand(String line, String directory, String log) {
             this(line, directory, log, "", "", "");
+        }
+
+        private static String shorten(String text, int maxLength) {
+            String clean = printable(text, maxLength + 1);
+            return clean.length() > maxLength ? PrintableText.cut(clean, maxLength - 1) + "…" : clean;
         }
 
         /** Cleaning would also merge spaces. */
@@ -124,11 +141,11 @@ public record JobRecord(
         }
 
         public JobCommand withNote(String other) {
-            return new JobCommand(line, directory, log, file, other, logEnd);
+            return new JobCommand(line, directory, log, file, other, logEnd, omittedVariables);
         }
 
         public JobCommand withLogEnd(String text) {
-            return new JobCommand(line, directory, log, file, note, text);
+            return new JobCommand(line, directory, log, file, note, text, omittedVariables);
         }
     }
 

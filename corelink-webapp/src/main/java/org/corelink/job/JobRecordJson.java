@@ -73,7 +73,8 @@ public final class JobRecordJson {
                     .text("log", command.log())
                     .text("file", command.file())
                     .text("note", command.note())
-                    .text("logEnd", command.logEnd());
+                    .text("logEnd", command.logEnd())
+                    .text("omittedVariables", command.omittedVariables());
         }
     }
 
@@ -205,7 +206,8 @@ public final class JobRecordJson {
                                 json.text("log").orElse(""),
                                 json.text("file").orElse(""),
                                 json.text("note").orElse(""),
-                                json.text("logEnd").orElse("")))
+                                json.text("logEnd").orElse(""),
+                                json.text("omittedVariables").orElse("")))
                         .orElse(null),
                 findings(json.object("findings")));
     }

@@ -149,7 +149,7 @@ final class CompletionCommand extends HostCommand {
         return switch (argument instanceof OptionSpec option ? option.longestName() : "") {
             case "--gossip" -> "unencrypted mixed encrypted";
             case "--tls-min" -> "1.2 1.3";
-            case "--export" -> "all none";
+            case "--export" -> "all merge none";
             case "--people" -> "yes no";
             case "--queue" -> "builtin slurm";
             case "--queue-order" -> "fair fifo";

@@ -85,6 +85,11 @@ final class JobDetail {
             detail.add("Note", known.note());
             detail.add("Command", known.line());
             detail.add("Directory", known.directory());
+            if (!known.omittedVariables().isEmpty()) {
+                detail.add("Left out", known.omittedVariables());
+                detail.add(
+                        "", "Your login on this node sets these variables. To give them to a job, add --export merge.");
+            }
             detail.add("Log", known.log());
             known.logEnd().lines().forEach(line -> detail.lines.add("  | " + StyledLine.printable(line)));
         });

@@ -42,7 +42,8 @@ public final class JobListJson {
                                     .text("directory", command.directory())
                                     .text("log", command.log())
                                     .text("note", command.note())
-                                    .text("logEnd", command.logEnd()));
+                                    .text("logEnd", command.logEnd())
+                                    .text("omittedVariables", command.omittedVariables()));
                 })
                 .objects("unlistedNodes", list.unlisted(), JobListJson::write)
                 .texts("hints", list.hints()));

@@ -70,8 +70,8 @@ public final class ReservationSyntax {
                     Option.value(
                             "--export",
                             "WHICH",
-                            "The variables that the job gets: all (default), or none but PATH and your Conda or"
-                                    + " virtual environment."),
+                            "The variables that the job gets: all of yours (default), merge to add those of your login"
+                                    + " on another node, or none but PATH and your Conda or virtual environment."),
                     SEARCH,
                     FOR,
                     UNTIL,

@@ -66,6 +66,9 @@ public final class Placement {
     /** A user's submissions with shorter pauses are one loop, which needs a note only once. */
     private static final Duration LOOP_PAUSE = Duration.ofSeconds(5);
 
+    private static final Duration RESTART = Duration.ofSeconds(30);
+    private static final Duration RESTART_POLL = Duration.ofMillis(200);
+
     private static final int FIXED_ARGUMENTS = 4;
 
     private final Supplier<ClusterView> view;
@@ -109,7 +112,7 @@ public final class Placement {
         return List.of(LocalCommand.forViewers("place", this::place), LocalCommand.forViewers("avoid", this::avoid));
     }
 
-    private LocalReply place(LocalRequest request) {
+    private LocalReply place(LocalRequest request) throws InterruptedException {
         List<String> words = request.arguments();
         if (words.size() < FIXED_ARGUMENTS || !words.get(2).matches("[0-9]{1,4}")) {
             return LocalReply.notUnderstood();
@@ -122,11 +125,24 @@ public final class Placement {
                     words.get(1).equals(ANY)
                             ? placeAnywhere(question(request.caller(), words), Instant.now())
                             : placeOn(
-                                    NodeNames.find(view.get(), words.get(1)),
-                                    request.caller().user(),
-                                    Instant.now()));
+                                    awaitRestart(words.get(1)), request.caller().user(), Instant.now()));
         } catch (CommandException e) {
             return LocalReply.failure(e.code(), String.valueOf(e.getMessage())).withPrintableError();
+        }
+    }
+
+    /** Finds a node. If its server has just stopped, as in an upgrade, this waits for it to come back. */
+    private NodeView awaitRestart(String name) throws CommandException, InterruptedException {
+        while (true) {
+            NodeView node = NodeNames.find(view.get(), name);
+            Instant since = node.since();
+            if (!node.hasLeft()
+                    || node.isAsleep()
+                    || since == null
+                    || Duration.between(since, Instant.now()).abs().compareTo(RESTART) > 0) {
+                return node;
+            }
+            Thread.sleep(RESTART_POLL);
         }
     }
 

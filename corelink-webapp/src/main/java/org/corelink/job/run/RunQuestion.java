@@ -65,7 +65,7 @@ record RunQuestion(
         Submission submission,
         @Nullable List<String> arguments) {
     /** The fields of the requests {@code run} and {@code submit}. */
-    static final String FIELDS = "gpus search for wait since zone name arg";
+    static final String FIELDS = "gpus search for wait since zone name arg omitted";
 
     /** Of 0.03.0. Adds the fields of a {@link Submission}. Only sent with {@code --name} or {@code --detach}. */
     static final String WITH_SUBMISSION = "corelink-run-3";
@@ -86,9 +86,10 @@ record RunQuestion(
      * @param name empty to name the job after its script
      * @param log the absolute path of a detached job's output; empty in the foreground
      * @param words how many of the process's last arguments are the command; negative if unknown
+     * @param omitted see {@link JobCommand#omittedVariables}
      */
-    record Submission(String name, String log, int words) {
-        static final Submission NONE = new Submission("", "", -1);
+    record Submission(String name, String log, int words, String omitted) {
+        static final Submission NONE = new Submission("", "", -1, "");
 
         Submission {
             if (!name.isEmpty() && (name.isBlank() || !PrintableText.isPrintable(name, JobLabels.MAX_NAME))) {
@@ -139,7 +140,7 @@ record RunQuestion(
                         .map(RunQuestion::fileName)
                         .orElse(""),
                 zone,
-                new Submission(message.text("name"), message.text("log"), -1),
+                new Submission(message.text("name"), message.text("log"), -1, message.text("omitted")),
                 message.arguments());
     }
 
@@ -181,7 +182,7 @@ record RunQuestion(
         ZoneRules zone = ClientTerminal.parseZone(text(in));
         String program = PrintableText.clean(text(in), Reservation.MAX_PURPOSE);
         Submission submission = first.equals(WITH_SUBMISSION)
-                ? new Submission(text(in), text(in), (int) Math.min(Integer.MAX_VALUE, number(text(in))))
+                ? new Submission(text(in), text(in), (int) Math.min(Integer.MAX_VALUE, number(text(in))), "")
                 : Submission.NONE;
         // A command that asks again after a restart of the console means the time at which it was typed.
         Instant typed = Instant.now().minus(waited);
@@ -247,7 +248,11 @@ record RunQuestion(
                 new JobCommand(
                         words.stream().map(ShellWord::of).collect(Collectors.joining(" ")),
                         source.workingDirectory().map(Path::toString).orElse(""),
-                        submission.log()),
+                        submission.log(),
+                        "",
+                        "",
+                        "",
+                        submission.omitted()),
                 wrapper);
     }
 

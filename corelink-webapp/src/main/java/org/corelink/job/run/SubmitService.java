@@ -81,7 +81,14 @@ record SubmitService(DetachedQueue queue, StoredJobs records, Admission admissio
         return new StoredJob(
                 records.nextNumber(),
                 labels,
-                new JobCommand(command.line(), command.directory(), command.log(), message.text("file"), "", ""),
+                new JobCommand(
+                        command.line(),
+                        command.directory(),
+                        command.log(),
+                        message.text("file"),
+                        "",
+                        "",
+                        command.omittedVariables()),
                 new StoredRequest(
                         runner.uid,
                         runner.process,
