@@ -23,7 +23,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        suite: [core, service, gossip, web, scanners, server, cluster, install, release, hosts, workloads, kernel, rest]
+        suite: [core, service, stable, platforms, gossip, web, scanners, server, cluster, install, release, hosts, workloads, kernel, rest]
     # The suites install Debian's packages, and create namespaces, mounts and cgroups.
     container:
       image: debian:12

@@ -2,7 +2,8 @@
 # Installs and unpacks what the tests and benchmarks need beside a JDK and Maven. To be sourced, after prerequisites.sh.
 
 readonly GUEST_PACKAGES="linux-image-cloud-amd64 tiny-initramfs systemd-sysv udev dbus dbus-user-session openssh-server sudo curl procps iproute2 python3-minimal gcc libc6-dev\
- slurmctld slurmd slurm-client munge"
+ slurmctld slurmd slurm-client munge kmod nfs-kernel-server"
+readonly HOST_PACKAGES="systemd-sysv dbus libpam-systemd openssh-server sudo curl procps iproute2 python3 gcc libc6-dev login passwd mount"
 
 # What the system tests need.
 need_test_tools() {
@@ -80,11 +81,16 @@ prepare() {
     local vmagent=corelink-webapp/target/victoria-metrics
     case $1 in
         ansible) need_packages ansible-core python3-apt ;;
+        bullseye) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES" ;;
+        trixie) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES rust-coreutils" ;;
+        forky) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES rust-coreutils sudo-rs git $JDK_PACKAGE" ;;
         debian) need_debian "$ROOT/target/debian-base.tar" stable libpam-modules ;;
         docker) need_command docker.io docker && need_command docker.io dockerd && prepare debian ;;
         firefox) need_packages firefox-esr python3 ;;
         guest) need_packages e2fsprogs openssh-client qemu-system-x86 python3-aiosmtpd && need_debian "$ROOT/target/guest.tar" bookworm "$GUEST_PACKAGES" ;;
         image-tools) need_packages podman skopeo docker-compose qemu-user-static ;;
+        maven) build -q -N dependency:copy "-Dartifact=org.apache.maven:apache-maven:$MAVEN_VERSION:tar.gz:bin" -Dmdep.stripVersion "-DoutputDirectory=$ROOT/target" ;;
+        patchelf | strace) need_packages "$1" ;;
         release) is_current "$ROOT/target/release" || release "$ROOT" ;;
         scanners) need_packages testssl.sh wapiti ;;
         vmagent) [[ -x $ROOT/$vmagent/usr/bin/vmagent ]] || unpack "$vmagent" victoria-metrics ;;
@@ -103,7 +109,9 @@ need_debian() {
     need_packages mmdebstrap debian-archive-keyring
     say "making ${1##*/} from Debian $2"
     rm -f "$1.packages"
-    unshare --mount mmdebstrap --variant=minbase --dpkgopt=force-unsafe-io --include="$3" "$2" "$1" ${CORELINK_DEBIAN_MIRROR:+"$CORELINK_DEBIAN_MIRROR"} \
+    # The index of a snapshot or of a retired release has expired. Its signature is still checked.
+    unshare --mount mmdebstrap --variant=minbase --dpkgopt=force-unsafe-io --aptopt='Acquire::Check-Valid-Until "false"' \
+        --include="$3" "$2" "$1" ${CORELINK_DEBIAN_MIRROR:+"$CORELINK_DEBIAN_MIRROR"} \
         >"$1.log" 2>&1 || end "$PREREQUISITE_MISSING" "mmdebstrap failed. See $1.log"
     echo "$2 $3" >"$1.packages"
 }
@@ -142,7 +150,7 @@ unpack_peer() {
 
 need_jgroups() {
     local folder=$ROOT/corelink-gossip/target/peers
-    [[ -e $folder/jgroups.jar ]] || mvn -B -q dependency:copy -Dartifact=org.jgroups:jgroups:5.5.7.Final \
+    [[ -e $folder/jgroups.jar ]] || "$MVN" -B -q dependency:copy -Dartifact=org.jgroups:jgroups:5.5.7.Final \
         -Dmdep.stripVersion=true -DoutputDirectory="$folder"
 }
 

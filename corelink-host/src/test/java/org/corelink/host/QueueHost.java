@@ -30,7 +30,7 @@ final class QueueHost implements AutoCloseable {
         image = AssembledImage.copyForEverybody(folder);
         host = new GpuHost(folder, gpus);
         for (String user : List.of("0", ANNA, BEN)) {
-            Shell.run("install", "-d", "-o", user, folder.resolve(user).toString());
+            Files.setAttribute(Files.createDirectories(folder.resolve(user)), "unix:uid", Integer.valueOf(user));
         }
     }
 
@@ -44,7 +44,7 @@ final class QueueHost implements AutoCloseable {
                 "--regid",
                 user,
                 "--clear-groups",
-                "env",
+                Files.exists(Path.of("/usr/bin/gnuenv")) ? "gnuenv" : "env",
                 "--default-signal",
                 "-i",
                 "-C",

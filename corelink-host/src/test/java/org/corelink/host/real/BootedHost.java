@@ -27,8 +27,14 @@ public final class BootedHost implements HostShell, AutoCloseable {
      * @param shared appears read-only at {@code /mnt}
      */
     public BootedHost(Path directory, Path shared) throws IOException {
+        this(directory, shared, "");
+    }
+
+    /** The same with the files of a Debian release, which the test names as a prerequisite. An empty one means this machine's files. */
+    BootedHost(Path directory, Path shared, String release) throws IOException {
+        String files = release.isEmpty() ? "" : SOURCES + "/target/" + release + ".tar";
         this.directory = Files.createDirectories(directory);
-        boot = new ProcessBuilder(BOOT, directory.toString(), shared.toString())
+        boot = new ProcessBuilder(BOOT, directory.toString(), shared.toString(), files)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         String line = boot.inputReader().readLine();

@@ -68,11 +68,14 @@ final class RealHost {
         });
     }
 
-    void setUp() throws IOException {
+    void installSystemd() throws IOException {
         // Packages must not start their services, and manual pages take long to index.
         write("/usr/sbin/policy-rc.d", "#!/bin/sh\nexit 101\n");
         run("chmod 755 /usr/sbin/policy-rc.d; rm -f /var/lib/man-db/auto-update");
         install("systemd");
+    }
+
+    void setUp() throws IOException {
         addAccountsAndGpus();
         run("systemctl start dbus.socket systemd-logind ssh");
     }

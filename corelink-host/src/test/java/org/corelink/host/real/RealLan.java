@@ -19,9 +19,17 @@ final class RealLan implements AutoCloseable {
 
     /** Boots a host whose interface is {@code eth0}. CoreLink is not installed yet. */
     RealHost boot(String name) throws IOException {
-        BootedHost booted = new BootedHost(directory.resolve(name), ProgramCache.DIRECTORY);
+        return boot(name, "");
+    }
+
+    /** The same with another Debian release, such as {@code bullseye}. Such a host can't install this machine's packages. */
+    RealHost boot(String name, String release) throws IOException {
+        BootedHost booted = new BootedHost(directory.resolve(name), ProgramCache.DIRECTORY, release);
         hosts.add(booted);
         RealHost host = new RealHost(booted, directory.resolve(name), network.attach(name, hosts.size(), booted.pid()));
+        if (release.isEmpty()) {
+            host.installSystemd();
+        }
         host.setUp();
         return host;
     }

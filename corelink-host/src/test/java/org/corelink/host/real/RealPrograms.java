@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 @Retention(RetentionPolicy.RUNTIME)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 @NeedsRoot
-@interface RealPrograms {
+public @interface RealPrograms {
     /** Names from {@code real/programs.txt}. Name {@code systemd} only if the class needs nothing else. */
     String[] value();
 }

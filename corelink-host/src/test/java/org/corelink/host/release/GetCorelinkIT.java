@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code get-corelink.sh} against a web server of this node, with releases that are small. Needs root. */
 @NeedsRoot
-class GetCorelinkIT {
+public class GetCorelinkIT {
     private static final Path SOURCES = Path.of(System.getProperty("corelink.sources"));
     private static final String PATH = "/usr/bin:/bin";
     /** What of a system the script asks for, the clients apart. */

@@ -12,7 +12,7 @@ import org.corelink.host.release.Shell;
 import org.corelink.host.release.WebFolder;
 
 /** Serves a JDK on loopback, with the paths and answers of Adoptium's API. */
-final class TemurinServer implements AutoCloseable {
+public final class TemurinServer implements AutoCloseable {
     static final String RELEASE = "jdk-25.0.9+7";
     private static final String ASSETS = "v3/assets/latest/25/hotspot";
     private static final String BINARY = "v3/binary/latest/25/ga/linux/%s/jdk/hotspot/normal/eclipse";
@@ -46,7 +46,7 @@ final class TemurinServer implements AutoCloseable {
     }
 
     /** With this JDK. A packaged one has links to files elsewhere, some of which may not be installed. */
-    static TemurinServer with(Path folder, Path jdk) throws Exception {
+    public static TemurinServer with(Path folder, Path jdk) throws Exception {
         assertThat(Shell.run(
                         "bash",
                         "-c",
