@@ -83,7 +83,7 @@ prepare() {
         ansible) need_packages ansible-core python3-apt ;;
         bullseye) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES" ;;
         trixie) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES rust-coreutils" ;;
-        forky) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES rust-coreutils sudo-rs git $JDK_PACKAGE" ;;
+        forky) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES rust-coreutils sudo-rs openssh-client git $JDK_PACKAGE" ;;
         debian) need_debian "$ROOT/target/debian-base.tar" stable libpam-modules ;;
         docker) need_command docker.io docker && need_command docker.io dockerd && prepare debian ;;
         firefox) need_packages firefox-esr python3 ;;

@@ -17,6 +17,7 @@ import org.corelink.host.release.SandboxDocker;
 import org.corelink.host.release.Shell;
 import org.corelink.server.Version;
 import org.corelink.testing.FreePorts;
+import org.corelink.testing.NeedsMachinePids;
 import org.corelink.testing.NeedsRoot;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The packaged command line with a real Docker: a container from its build to its end, in order. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @NeedsRoot
+@NeedsMachinePids
 @Prerequisites("docker")
 @ExtendWith(SandboxDocker.class)
 class DockerIT {

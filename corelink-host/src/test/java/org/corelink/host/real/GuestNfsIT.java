@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
 class GuestNfsIT {
     private static final String MOUNT = """
+        loginctl enable-linger root
         mv /home /srv/homes; mkdir /home; chmod 750 /srv/homes/*
         echo '/srv/homes 127.0.0.1(rw,root_squash,no_subtree_check,fsid=0)' >/etc/exports
         printf '[nfsd]\\ngrace-time=10\\nlease-time=10\\n' >>/etc/nfs.conf

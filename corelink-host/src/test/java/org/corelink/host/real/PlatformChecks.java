@@ -122,8 +122,7 @@ abstract class PlatformChecks {
                         "corelink logs -f --tail 2 " + failing + " | { read -r line; echo $line; touch go; cat; }"))
                 .isEqualTo("4999\n5000\nKeyError: x");
         assertThat(host.tryAs("anna", "corelink wait " + failing).exitCode()).isEqualTo(3);
-        await(() -> assertThat(host.runAs("anna", "corelink jobs --long " + failing))
-                .contains("| KeyError: x"));
+        assertThat(details(host, failing)).contains("| KeyError: x");
         String again = host.runAs("anna", "corelink rerun " + queued);
         await(() -> assertThat(host.runAs("anna", "corelink jobs -q mine running 2>/dev/null"))
                 .isEqualTo(again));
@@ -137,8 +136,7 @@ abstract class PlatformChecks {
         String submit = "SEED=7 corelink run -d --node ws2 %s -- sh -c 'echo $SEED:$HF_HOME'";
         String plain = ws1.runAs("anna", submit.formatted(""));
         assertThat(logOf(plain)).isEqualTo("7:");
-        assertThat(ws1.runAs("anna", "corelink jobs --long " + plain))
-                .contains("Left out   HF_HOME\n", "--export merge");
+        assertThat(details(ws1, plain)).contains("Left out   HF_HOME\n", "--export merge");
         assertThat(ws2.runAs("ben", "corelink jobs --json " + plain)).doesNotContain("HF_HOME\"");
         try (Browser browser = new Browser()) {
             browser.signIn(ws2, "anna");
@@ -153,13 +151,18 @@ abstract class PlatformChecks {
 
         String merged = ws1.runAs("anna", submit.formatted("--export merge"));
         assertThat(logOf(merged)).isEqualTo("7:/scratch/ws2");
-        assertThat(ws1.runAs("anna", "corelink jobs --long " + merged)).doesNotContain("Left out");
+        assertThat(details(ws1, merged)).doesNotContain("Left out");
         assertThat(logOf(ws1.runAs("anna", "corelink rerun " + merged + " --node ws1")))
                 .isEqualTo("7:/scratch/ws1");
         assertThat(ws2.runAs(
                         "anna",
                         "SEED= corelink run --node ws1 --export merge -- sh -c 'echo $SEED:$HF_HOME' 2>/dev/null"))
                 .isEqualTo(":/scratch/ws1");
+    }
+
+    /** Only in a terminal does the command fetch them from another node. */
+    private static String details(RealHost host, String id) throws IOException {
+        return host.runAs("anna", "ssh -qtt localhost corelink jobs " + id).replace("\r", "");
     }
 
     private String logOf(String id) throws IOException {

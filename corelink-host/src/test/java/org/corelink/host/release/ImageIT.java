@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.corelink.host.machine.ImageBuild;
 import org.corelink.server.Version;
+import org.corelink.testing.NeedsMachinePids;
 import org.corelink.testing.NeedsRoot;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The images of {@code ./verify --release}, used by the lines of the manual on a host without GPUs. Needs root and Docker. */
 @Timeout(900)
 @NeedsRoot
+@NeedsMachinePids
 @Prerequisites({"docker", "image-tools", "release"})
 @ExtendWith(SandboxDocker.class)
 class ImageIT {

@@ -9,14 +9,12 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.OptionalInt;
 import org.corelink.node.linux.ProcFiles;
-import org.corelink.testing.NeedsMachinePids;
 import org.corelink.testing.OldKernel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@NeedsMachinePids
 class ProcessEndTest {
     private static final int[] FIRST_LINUX = {6, 15};
 
