@@ -257,4 +257,15 @@ class JobResultsIT {
                 .endsWith("\n6");
         assertThat(node.as(BEN, "corelink wait " + given)).endsWith("\n5");
     }
+
+    @Test
+    void waitingForOneJobHidesNoOtherFailure() throws Exception {
+        String failed = node.submit(BEN, "--name missed-a sh -c 'exit 5'");
+        eventually(() -> assertThat(node.field(failed, "state")).isEqualTo("failed"));
+        node.as(BEN, "corelink wait $(corelink run -d --name missed-b true)");
+        assertThat(node.as(BEN, "corelink run -d --name missed-c sleep 3; corelink wait name:missed"))
+                .contains("(missed-a) failed")
+                .doesNotContain("missed-b")
+                .endsWith("\n5");
+    }
 }

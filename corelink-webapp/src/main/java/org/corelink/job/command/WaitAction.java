@@ -3,6 +3,7 @@ package org.corelink.job.command;
 import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
                         && Objects.requireNonNull(records.get(id)).isOver())
                 .toList();
         Map<JobId, JobEntry> entries = over.isEmpty() ? Map.of() : JobLookup.byId(jobs.listWith(over));
+        List<JobId> reported = new ArrayList<>();
         int done = 0;
         for (JobId id : over) {
             // A job on several nodes can outlast its part on this one.
@@ -61,10 +63,11 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
                                     ? JobListJson.line(entry, jobs.view())
                                     : JobDetail.outcome(entry)))
                     .exitCode(exitCode(result));
+            reported.addAll(JobLookup.ids(entry));
             done++;
         }
         List<JobId> rest = ids.subList(done, ids.size());
-        sweeps.onReported(ids.subList(0, done), rest.isEmpty(), jobs);
+        sweeps.reported().add(jobs.caller().person(), reported, jobs.now());
         if (rest.isEmpty()) {
             return steps.reply();
         }
