@@ -69,7 +69,10 @@ final class BackupCommand extends HostCommand {
         if (container.isPresent()) {
             printStepsForHost(container.get(), terminal);
         } else {
-            terminal.print("To restore it on a new node, run: corelink restore " + ShellWord.of(file.getFileName()));
+            String restore = "corelink restore " + ShellWord.of(file.getFileName());
+            boolean isOfService = context.settings().data().origin() == DataFolder.Origin.SERVICE;
+            terminal.print("To restore it on a new node, run: "
+                    + (isOfService ? "sudo " + restore + " --data " + ShellWord.of(folder) : restore));
         }
         return ExitCode.DONE;
     }

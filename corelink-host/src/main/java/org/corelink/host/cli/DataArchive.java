@@ -61,15 +61,13 @@ final class DataArchive {
 
     /** Creates the file from an archive or a directory that only this user can read, as on NFS with root_squash. Needs root. */
     void copyAs(String user, Path source, List<String> excluded) throws ArchiveException, InterruptedException {
-        String path = source.toAbsolutePath().toString();
         List<String> command =
                 new ArrayList<>(List.of("sh", "-c", "exec runuser -u \"$@\" >\"$0\"", file.toString(), user, "--"));
-        if (runner.run(Command.of("runuser", "-u", user, "--", "test", "-d", path))
-                .isSuccess()) {
+        if (FileAccess.testAs(user, "-d", source, runner)) {
             command.addAll(tar(source.toAbsolutePath(), excluded, "-"));
             requirePacked(runner.run(new Command(command, TIME)));
         } else {
-            command.addAll(List.of("cat", path));
+            command.addAll(List.of("cat", source.toAbsolutePath().toString()));
             requireSuccess(runner.run(new Command(command, TIME)));
         }
     }

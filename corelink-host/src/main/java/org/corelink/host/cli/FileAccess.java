@@ -5,6 +5,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.corelink.node.exec.Command;
+import org.corelink.node.exec.ProgramRunner;
 
 /** Tells a missing permission from a missing file, which {@link java.nio.file.Files#exists} can't behind a closed directory. */
 final class FileAccess {
@@ -26,5 +28,18 @@ final class FileAccess {
                     && parent != null
                     && isDenied(parent, mode);
         }
+    }
+
+    /** Runs {@code test} with an option such as {@code -d} as another user. Needs root. */
+    static boolean testAs(String user, String option, Path file, ProgramRunner runner) throws InterruptedException {
+        return runner.run(Command.of(
+                        "runuser",
+                        "-u",
+                        user,
+                        "--",
+                        "test",
+                        option,
+                        file.toAbsolutePath().toString()))
+                .isSuccess();
     }
 }

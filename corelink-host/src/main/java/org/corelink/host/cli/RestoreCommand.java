@@ -11,6 +11,7 @@ import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.cli.DataArchive.ArchiveException;
+import org.corelink.host.machine.HostFacts.InvokingUser;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.text.ShellWord;
@@ -49,13 +50,14 @@ final class RestoreCommand extends HostCommand {
             terminal.printProgress("  " + container.get().restoreCommand(backupName()));
             return ExitCode.FAILED;
         }
+        InvokingUser user = context.host().process().user();
         boolean isDenied = FileAccess.isDenied(source, AccessMode.READ);
-        if (isDenied && !context.host().process().user().sudo()) {
+        if (isDenied && !user.sudo()) {
             terminal.printError("Can't read " + source
                     + ": Permission denied. Run the command with sudo from its owner's account.");
             return ExitCode.FAILED;
         }
-        if (!isDenied && !Files.isReadable(source)) {
+        if (isDenied ? !FileAccess.testAs(user.name(), "-e", source, context.runner()) : !Files.isReadable(source)) {
             terminal.printError(
                     "Can't read " + source + ". Specify an archive from 'corelink backup', or a data directory.");
             return ExitCode.FAILED;

@@ -46,11 +46,6 @@ class GuestNfsIT {
                         .contains("Permission denied", "root_squash");
             }
             shareSlurmsKey(host);
-            host.runAs(
-                    "admin",
-                    "eval \"$(corelink get-ca | grep -oE 'sudo (tee|chmod) .*' | sed"
-                            + " s:/usr/local/share/ca-certificates:/opt:)\"");
-            assertThat(host.runAs("ben", "cat /opt/corelink.crt")).contains("BEGIN CERTIFICATE");
             reinstallFromTheHome(host);
         }
     }
@@ -85,6 +80,10 @@ class GuestNfsIT {
         assertThat(host.run(readKey)).isEqualTo(key);
 
         host.runAs("admin", "corelink restore corelink-backup.tar.gz --data ~/.corelink");
+        host.run("mkdir -p /usr/local/share/ca-certificates");
+        host.runAs("admin", "corelink get-ca >steps; grep -oE 'sudo (tee|chmod) .*' steps >commands; . ./commands");
+        assertThat(host.runAs("ben", "cat /usr/local/share/ca-certificates/corelink.crt"))
+                .contains("BEGIN CERTIFICATE");
         host.run("dpkg --purge corelink; rm -r /var/lib/corelink; echo path-exclude=/opt/corelink/lib/rehearse"
                 + " >/etc/dpkg/dpkg.cfg.d/quick");
         host.write("/srv/homes/admin/corelink.deb", Files.readAllBytes(DebianPackage.file()));
