@@ -140,11 +140,11 @@ abstract class PlatformChecks {
         assertThat(ws2.runAs("ben", "corelink jobs --json " + plain)).doesNotContain("HF_HOME\"");
         try (Browser browser = new Browser()) {
             browser.signIn(ws2, "anna");
-            String id = RealHost.JSON
+            String page = RealHost.JSON
                     .readTree(ws2.runAs("anna", "corelink jobs --json " + plain))
-                    .at("/jobs/0/id")
+                    .at("/jobs/0/page")
                     .asText();
-            browser.open(ws2, "/jobs/" + id);
+            browser.open(ws2, "/" + page);
             browser.awaitText("#command", "Left out HF_HOME");
             browser.screenshot("omitted-variables");
         }
@@ -162,7 +162,8 @@ abstract class PlatformChecks {
 
     /** Only in a terminal does the command fetch them from another node. */
     private static String details(RealHost host, String id) throws IOException {
-        return host.runAs("anna", "ssh -qtt localhost corelink jobs " + id).replace("\r", "");
+        return host.runAs("anna", "ssh -qtt " + host.address() + " corelink jobs " + id)
+                .replace("\r", "");
     }
 
     private String logOf(String id) throws IOException {

@@ -87,8 +87,7 @@ final class JobDetail {
             detail.add("Directory", known.directory());
             if (!known.omittedVariables().isEmpty()) {
                 detail.add("Left out", known.omittedVariables());
-                detail.add(
-                        "", "Your login on this node sets these variables. To give them to a job, add --export merge.");
+                detail.add("", "These are only set on the node that has the job. To get them, use run --export merge.");
             }
             detail.add("Log", known.log());
             known.logEnd().lines().forEach(line -> detail.lines.add("  | " + StyledLine.printable(line)));
