@@ -22,7 +22,7 @@ class RecordedJobFilesIT {
     private static final String SUBMIT = """
         cd /run/project; umask 027; ulimit -Sn 200
         echo 'echo "$SEED|$LR|$1|$2|$PWD|$(umask)|$(ulimit -n)|$(nice)"' >job.sh
-        env -i HOME=$PWD PATH=/usr/bin:/bin SEED=7 nice -n 19 taskset -c 0 $(type -P corelink) run -d %s LR='1 e' -- bash job.sh $'a\\nb' '' 2>/dev/null
+        env -i HOME=$PWD PATH=/usr/bin:/bin SEED=7 nice -n 19 taskset -c 0 $(type -P corelink) run -d OPTIONS LR='1 e' -- bash job.sh $'a\\nb' '' 2>/dev/null
         """;
 
     private static final Map<String, String> OPTIONS = Map.of(
@@ -50,7 +50,7 @@ class RecordedJobFilesIT {
     }
 
     private static String submit(QueueHost node, String name) throws Exception {
-        return node.as(ANNA, "find /run/project -type f -delete; " + SUBMIT.formatted(OPTIONS.get(name)))
+        return node.as(ANNA, "find /run/project -type f -delete; " + SUBMIT.replace("OPTIONS", OPTIONS.get(name)))
                 .lines()
                 .findFirst()
                 .orElseThrow();

@@ -71,7 +71,7 @@ class SharedCloneIT {
                     "dpkg --path-exclude=/opt/corelink/lib/rehearse --install /home/anna/corelink/target/corelink.deb;"
                             + " corelink --version");
 
-            assertThat(newer.runAs("anna", IN_CLONE + "./verify &>log || { tail -n 200 log; exit 1; }; tail -n 1 log"))
+            assertThat(newer.runAs("anna", IN_CLONE + "./verify &>log || { tail -n 200 log; exit 1; }; tail -n 5 log"))
                     .containsPattern("[0-9]{4} passed, 0 failed");
         }
     }
