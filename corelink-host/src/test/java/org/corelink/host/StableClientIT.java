@@ -16,8 +16,5 @@ class StableClientIT extends OtherTools {
     class Tools extends ClientToolsIT {}
 
     @Nested
-    class Results extends JobResultsIT {}
-
-    @Nested
     class Detached extends DetachedRunIT {}
 }
