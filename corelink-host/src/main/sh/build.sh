@@ -38,7 +38,7 @@ build() {
         "Java can't run from a directory whose name contains a colon or ends with an exclamation mark. Rename $root"
     if [[ ${2-} ]]; then
         prefer_portable_jdk
-        glibc=$(needed_glibc "$JDK")
+        glibc=$JDK_GLIBC
     else
         need_jdk
     fi

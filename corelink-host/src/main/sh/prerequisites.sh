@@ -87,7 +87,7 @@ is_foreign_jdk() {
     grep -qsE "^OS_ARCH=\"($other)\"" "$1/release"
 }
 
-# find_jdk [GLIBC]: sets JDK to the folder of one that runs with this glibc, or with the host's; fails if there is none.
+# find_jdk [GLIBC]: sets JDK to the folder of one that runs with this glibc, or with the host's, and JDK_GLIBC to what it needs; fails if there is none.
 find_jdk() {
     local candidate on_path="" user_home=$HOME glibc
     glibc=${1:-$(host_glibc)} || exit
@@ -97,7 +97,7 @@ find_jdk() {
     on_path=$(command -v javac) && on_path=$(readlink -f "$on_path") && on_path=${on_path%/bin/javac}
     for candidate in "${JAVA_HOME:-}" /usr/lib/jvm/* /usr/java/* /opt/*jdk* /opt/java/* \
         "$user_home"/.sdkman/candidates/java/* "$user_home"/.jdks/* "$on_path" "$(download_cache)"/jdk-*; do
-        if [[ -n $candidate ]] && is_jdk "$candidate" && (($(needed_glibc "$candidate") <= glibc)); then
+        if [[ -n $candidate ]] && is_jdk "$candidate" && JDK_GLIBC=$(needed_glibc "$candidate") && ((JDK_GLIBC <= glibc)); then
             JDK=$candidate
             return 0
         fi

@@ -39,7 +39,7 @@ release() (
     rm -rf "$root/target/release" "$root/target/.release"
     cp -r "$work/first/release" "$root/target/.release"
     mv "$root/target/.release" "$root/target/release"
-    say "on this architecture, it needs $(describe_glibc "$(needed_glibc "$JDK")")"
+    say "on this architecture, it needs $(describe_glibc "$JDK_GLIBC")"
     say "two builds are equal; the release is in $root/target/release"
 )
 

@@ -56,13 +56,7 @@ final class BackupCommand extends HostCommand {
         } catch (IOException e) {
             terminal.printError("Can't write " + file.toAbsolutePath() + ": " + FileErrors.reason(e)
                     + ". Nothing was saved. "
-                    + (container.isPresent()
-                            ? "The container has no access to the host's directories. Give a file name without"
-                                    + " a directory."
-                            : e instanceof AccessDeniedException
-                                            && context.host().process().root()
-                                    ? FileAccess.ROOT_SQUASH + " Choose a local directory, such as /var/backups."
-                                    : "Choose a directory you can write to."));
+                    + remedy(context, e));
             return ExitCode.FAILED;
         }
         terminal.print("Saved to " + file + ". It contains secret keys, so keep it private.");
@@ -75,6 +69,15 @@ final class BackupCommand extends HostCommand {
                     + (isOfService ? "sudo " + restore + " --data " + ShellWord.of(folder) : restore));
         }
         return ExitCode.DONE;
+    }
+
+    private static String remedy(CommandContext context, IOException failure) throws IOException {
+        if (context.ownContainer().isPresent()) {
+            return "The container has no access to the host's directories. Give a file name without a directory.";
+        }
+        return failure instanceof AccessDeniedException && context.host().process().root()
+                ? FileAccess.ROOT_SQUASH + " Choose a local directory, such as /var/backups."
+                : "Choose a directory you can write to.";
     }
 
     private void printStepsForHost(OwnContainer container, Terminal terminal) {

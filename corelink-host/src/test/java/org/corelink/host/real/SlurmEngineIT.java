@@ -161,6 +161,7 @@ class SlurmEngineIT {
         corelink run -d cat <(echo)                     | 2 | open files
         SBATCH_ARRAY_INX=1-3 corelink run -d true       | 2 | SBATCH_ARRAY_INX
         corelink run -d --node any --search a100 true   | 6 | that can match
+        corelink run -d --export merge true             | 2 | --export merge can't be used
         corelink run --node any -n 5 true               | 6 | 5 GPUs
         SBATCH_PARTITION=none corelink run -d true      | 4 | Invalid partition name
         SBATCH_PARTITION=none corelink run true         | 4 | Invalid partition name

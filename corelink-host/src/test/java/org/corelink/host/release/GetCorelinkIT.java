@@ -114,6 +114,18 @@ public class GetCorelinkIT {
     }
 
     @Test
+    void buildThatCannotRunLeavesTheInstalledOne() throws Exception {
+        publish("1.00.0");
+        assertThat(get("1.00.0")).endsWith("\n0");
+        publish("1.00.1");
+        program(folder.resolve("corelink-1.00.1/bin/corelink"), "echo 'GLIBC_2.99 not found' >&2; exit 1");
+        pack("1.00.1");
+        assertThat(get("1.00.1")).contains("doesn't run on this node: GLIBC_2.99 not found").endsWith("\n1");
+        assertThat(corelink()).isEqualTo("1.00.0 rehearsed\n0");
+        assertNothingIsLeftOver();
+    }
+
+    @Test
     void wgetWillDo() throws Exception {
         publish("1.00.0");
         assertThat(get("1.00.0", only("wget"))).endsWith("\n0");
@@ -314,6 +326,10 @@ public class GetCorelinkIT {
                 content.resolve("bin/corelink"),
                 "echo " + version + " $(cat \"$(dirname \"$(readlink -f \"$0\")\")/made\") \"$@\"");
         program(content.resolve("lib/rehearse"), "echo rehearsed >\"${0%/lib/rehearse}/bin/made\"");
+        pack(version);
+    }
+
+    private void pack(String version) throws Exception {
         assertThat(Shell.run(
                         "bash",
                         "-c",

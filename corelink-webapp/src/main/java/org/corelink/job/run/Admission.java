@@ -42,7 +42,8 @@ record Admission(RunMessages messages, Accounts accounts) {
                 SAMPLE_TIMEOUT, () -> hasGpus.getAsBoolean() || !messages.book().isOutdated());
     }
 
-    private static boolean await(Duration timeout, BooleanSupplier condition) throws InterruptedException {
+    /** Returns whether the condition came true in time. */
+    static boolean await(Duration timeout, BooleanSupplier condition) throws InterruptedException {
         long deadline = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean()) {
             if (System.nanoTime() - deadline > 0) {

@@ -67,7 +67,6 @@ public final class Placement {
     private static final Duration LOOP_PAUSE = Duration.ofSeconds(5);
 
     private static final Duration RESTART = Duration.ofSeconds(30);
-    private static final Duration RESTART_POLL = Duration.ofMillis(200);
 
     private static final int FIXED_ARGUMENTS = 4;
 
@@ -133,17 +132,18 @@ public final class Placement {
 
     /** Finds a node. If its server has just stopped, as in an upgrade, this waits for it to come back. */
     private NodeView awaitRestart(String name) throws CommandException, InterruptedException {
-        while (true) {
-            NodeView node = NodeNames.find(view.get(), name);
-            Instant since = node.since();
-            if (!node.hasLeft()
-                    || node.isAsleep()
-                    || since == null
-                    || Duration.between(since, Instant.now()).abs().compareTo(RESTART) > 0) {
-                return node;
-            }
-            Thread.sleep(RESTART_POLL);
-        }
+        NodeId id = NodeNames.find(view.get(), name).id();
+        var _ = Admission.await(
+                RESTART, () -> view.get().nodes().stream().noneMatch(node -> node.id().equals(id) && hasJustStopped(node)));
+        return NodeNames.find(view.get(), name);
+    }
+
+    private static boolean hasJustStopped(NodeView node) {
+        Instant since = node.since();
+        return node.hasLeft()
+                && !node.isAsleep()
+                && since != null
+                && Duration.between(since, Instant.now()).abs().compareTo(RESTART) <= 0;
     }
 
     /** Only a node that is known to be outside of Slurm is reached over SSH. */
