@@ -15,7 +15,6 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.history.EventRecorder;
 import org.corelink.cluster.history.ReadingRecorder;
 import org.corelink.cluster.history.metric.ReadingStore;
-import org.corelink.cluster.simulation.Demo;
 import org.corelink.cluster.simulation.PretendGpus;
 import org.corelink.feature.admin.nodes.NodesFeature;
 import org.corelink.feature.admin.users.People;
@@ -49,6 +48,7 @@ import org.corelink.node.machine.KernelLog;
 import org.corelink.server.config.BrowserAccess;
 import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.files.FolderWatch;
+import org.corelink.shared.text.CommandStyle;
 import org.corelink.ui.Feature;
 import org.corelink.ui.api.Route;
 import org.corelink.ui.context.Console;
@@ -77,7 +77,7 @@ record Features(List<Feature> all) {
                 ? Optional.of(console.run(new JobRecorder(config.data(), console.find(KernelLog.class))))
                 : Optional.empty();
         recorder.ifPresent(found -> console.addStopListener(found::onStopping));
-        console.add(Demo.class, config.simulation().demo());
+        console.add(CommandStyle.class, LocalWiring.commandStyle(config));
         if (config.simulation().isDemo()) {
             console.add(PretendGpus.class, new PretendGpus(recorder.orElseThrow()::commandsByGpu));
         }

@@ -2,8 +2,11 @@ package org.corelink.server;
 
 import jakarta.servlet.ServletContext;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import org.corelink.auth.access.RoleFile;
+import org.corelink.cluster.simulation.Demo;
 import org.corelink.feature.alert.AlertService;
 import org.corelink.feature.alert.OwnCertificate;
 import org.corelink.feature.event.CardStore;
@@ -17,6 +20,8 @@ import org.corelink.job.slurm.SlurmListing;
 import org.corelink.server.config.BrowserAccess;
 import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.CommandStyle;
+import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.api.Api;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.context.Encryption;
@@ -34,7 +39,9 @@ final class LocalWiring {
                 httpsPort,
                 pathOnHost(handover.config().data()),
                 launch(handover.config()) == Launch.CONTAINER,
-                handover.login()::decide);
+                handover.login()::decide,
+                () -> console.get(RoleFile.class).describeGroupLimit(),
+                console.get(CommandStyle.class));
         console.run(LocalServer.start(
                 settings,
                 console.get(Features.class).localCommands(),
@@ -71,8 +78,21 @@ final class LocalWiring {
                         () -> console.get(JobTracker.class),
                         console.get(SlurmListing.class),
                         console.get(JobKiller.class),
+                        () -> console.get(RoleFile.class).describeGroupLimit(),
                         request -> console.get(Api.class).answer(request)),
                 new ReportedResults(config.data()));
+    }
+
+    /** How this server's commands are typed. A clone's path is absolute, because readers are in other directories. */
+    static CommandStyle commandStyle(ServerConfig config) {
+        Launch launch = launch(config);
+        if (launch == Launch.CONTAINER
+                && System.getProperty("corelink.hostData", "").isEmpty()) {
+            return CommandStyle.container(Files.exists(Path.of("/run/.containerenv")) ? "sudo podman" : "docker");
+        }
+        CommandStyle style = launch == Launch.SERVICE ? CommandStyle.SERVICE : CommandStyle.PLAIN;
+        style = Launch.cloneCommand().map(ShellWord::of).map(style::withProgram).orElse(style);
+        return config.simulation().demo() == Demo.BESIDE ? style.withPort(config.port()) : style;
     }
 
     static Launch launch(ServerConfig config) {

@@ -30,6 +30,13 @@ public enum Role {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /** The role with this name, in any case. */
+    public static Optional<Role> named(String word) {
+        return Arrays.stream(values())
+                .filter(role -> role.roleName().equalsIgnoreCase(word))
+                .findFirst();
+    }
+
     /** The groups that grant a role by their name. */
     public static Set<String> groupNames() {
         return Arrays.stream(values()).map(Role::groupName).collect(Collectors.toUnmodifiableSet());

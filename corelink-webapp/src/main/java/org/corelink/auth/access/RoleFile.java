@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.corelink.shared.PrivateFile;
 import org.corelink.shared.files.FileCalls;
 import org.corelink.shared.files.ForeignFile;
 import org.corelink.shared.files.SettingsFile;
+import org.corelink.shared.files.TimedReads;
 import org.corelink.shared.files.WatchedFile;
 import org.corelink.shared.files.WatchedFile.Content;
 import org.corelink.shared.files.WatchedFile.WhileInvalid;
@@ -151,26 +153,104 @@ public final class RoleFile implements Roles {
         current();
     }
 
+    /**
+     * Makes every account at least a viewer, and keeps all other roles.
+     *
+     * @throws IllegalArgumentException if the file has an error
+     */
+    public synchronized void admitEveryone() throws IOException {
+        if (grants().stream().anyMatch(grant -> grant.name().equals(RoleGrant.EVERYBODY))) {
+            return;
+        }
+        folder.requireAnswer();
+        Optional<byte[]> before = PrivateFile.read(path, MAX_BYTES);
+        byte[] content = RoleLines.with(
+                before.isPresent() ? before.get() : first(!roleGroups().isEmpty()), Role.VIEWER, RoleGrant.EVERYBODY);
+        var _ = parseValid(content);
+        PrivateFile.replace(before.isPresent() ? path.toRealPath() : path, content);
+        current();
+    }
+
+    /** The rules that apply now. */
+    public List<RoleGrant> grants() throws IOException {
+        Optional<RoleRules> rules = current();
+        if (rules.isEmpty()) {
+            List<String> groups = roleGroups();
+            return Role.usualGrants(!groups.isEmpty()).stream()
+                    .filter(grant -> groups.isEmpty() || groups.contains(grant.name()))
+                    .toList();
+        }
+        return Stream.of(Role.values())
+                .flatMap(role -> rules.get().groupNames(EnumSet.of(role)).stream()
+                        .sorted()
+                        .map(name -> new RoleGrant(role, name)))
+                .toList();
+    }
+
+    /** Lines that say which {@code corelink-*} groups shut everyone else out, and how to undo that. Empty if none does. */
+    public List<String> describeGroupLimit() {
+        List<String> names;
+        try {
+            names = grants().stream().map(RoleGrant::name).toList();
+        } catch (IOException e) {
+            return List.of("Can't tell who has access, because the group database is not responding.");
+        }
+        List<String> groups =
+                names.stream().filter(Role.groupNames()::contains).distinct().toList();
+        if (groups.isEmpty() || names.contains(RoleGrant.EVERYBODY)) {
+            return List.of();
+        }
+        String members = "Only members of " + String.join(" or ", groups);
+        String admit = "To let everyone in as a viewer: sudo corelink role --everyone viewer";
+        if (current().isPresent()) {
+            return List.of(members + ", and others in the roles file, have access.", admit);
+        }
+        return List.of(
+                members + " have access, because "
+                        + (groups.size() == 1 ? "that group exists." : "these groups exist."),
+                admit,
+                "Or to return to the default, where members of sudo are admins: "
+                        + groups.stream().map("sudo groupdel "::concat).collect(Collectors.joining("; ")));
+    }
+
+    private List<String> roleGroups() throws IOException {
+        return TimedReads.call(GROUPS, () -> {
+            List<String> found = new ArrayList<>();
+            for (Role role : Role.values()) {
+                if (groupExists(role.groupName())) {
+                    found.add(role.groupName());
+                }
+            }
+            return found;
+        });
+    }
+
     private byte[] first(boolean hostHasRoleGroups) {
+        // The members of a group that was just created would otherwise lose their role.
+        existing.clear();
         return RoleLines.first(Role.usualGrants(hostHasRoleGroups).stream()
                 .filter(grant -> mayExist(grant.name()))
                 .toList());
     }
 
     private Optional<RoleGrant> grant(byte[] content, PamAnswer.Granted person) throws IOException {
+        return parseValid(content).grant(RoleGrant.namesOf(person.account()), this::mayExist);
+    }
+
+    private RoleRules parseValid(byte[] content) throws IOException {
         RoleRules rules = RoleRules.parse(SettingsFile.parse(content));
         if (!rules.problems().isEmpty()) {
             throw new IllegalArgumentException(
                     "Fix the errors in " + path + " first: " + SettingsFile.summary(rules.problems()));
         }
-        return rules.grant(RoleGrant.namesOf(person.account()), this::mayExist);
+        return rules;
     }
 
     private String higher(String user, RoleGrant grant) {
         String role = grant.role().roleName();
         return grant.isByGroup()
                 ? user + " gets the " + role + " role from the group " + grant.name()
-                        + ". To remove it, run: gpasswd --delete " + user + " " + grant.name()
+                        + ". To remove it, run: sudo gpasswd --delete " + user + " " + grant.name()
                 : "Everyone gets the " + role + " role from " + path + ". Remove " + grant.name() + " from that file";
     }
 

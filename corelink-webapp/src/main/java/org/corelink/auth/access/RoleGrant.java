@@ -27,4 +27,12 @@ public record RoleGrant(Role role, String name) {
         names.add(EVERYBODY);
         return names;
     }
+
+    /** {@code "anna"}, {@code "everyone"} or {@code "group sudo"}. */
+    public String holder() {
+        if (isByGroup()) {
+            return "group " + name;
+        }
+        return name.equals(EVERYBODY) ? "everyone" : name.substring(PERSON.length());
+    }
 }

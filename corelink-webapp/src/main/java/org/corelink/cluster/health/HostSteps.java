@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.node.machine.HostTrait;
+import org.corelink.shared.text.CommandStyle;
 
 /**
  * Adapts the next step to the host that gets it: to its distribution, to what is installed there, and to how CoreLink runs. Nodes of former
@@ -133,13 +134,13 @@ final class HostSteps {
 
     private static String withProgram(String command, Set<HostTrait> host) {
         if (!host.contains(HostTrait.IMAGE)) {
-            String program = host.contains(HostTrait.CLONE) ? "./corelink" : "corelink";
+            String program = (host.contains(HostTrait.CLONE) ? CommandStyle.CLONE : CommandStyle.PLAIN).program();
             return command.replace("sudo corelink", (host.contains(HostTrait.USER) ? "" : "sudo ") + program);
         }
         // The host of the image has no corelink command. A command that names the node runs on another one.
         return command.contains("{node}")
                 ? command
-                : command.replaceFirst("^(sudo )?corelink ", "sudo docker exec corelink corelink ");
+                : CommandStyle.container("sudo docker").apply(command);
     }
 
     private static String joined(List<String> services, String form, String verb) {

@@ -3,6 +3,7 @@ package org.corelink.feature.terminal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.corelink.node.linux.LinuxProcess;
@@ -32,6 +33,13 @@ public record ServerFacts(
         SERVE,
         SERVICE,
         CONTAINER;
+
+        /** The script of the clone that has started this process, with its absolute path. */
+        public static Optional<Path> cloneCommand() {
+            return Optional.ofNullable(System.getProperty("corelink.command"))
+                    .filter(typed -> typed.contains("/"))
+                    .map(typed -> Path.of(typed).toAbsolutePath().normalize());
+        }
 
         /** Inspects the installation directory, where only the container image has an entry point. */
         public static Launch detect(Path application) {

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.Mode;
 import org.corelink.job.cluster.JobCounts;
@@ -19,13 +20,14 @@ import org.corelink.ui.table.Listing.Totals;
 import org.corelink.ui.table.StyledLine;
 import org.corelink.ui.table.StyledLine.Style;
 import org.corelink.ui.table.TextTable;
+import org.corelink.ui.terminal.SshTarget;
 
 /** The output of {@code corelink status} for a running server. */
 record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster, long silencedAlerts, JobCounts jobs) {
     private static final int MAX_ALERTS = 5;
     private static final int LABEL_WIDTH = 12;
 
-    List<String> lines(OptionalInt width, boolean color) {
+    List<String> lines(OptionalInt width, boolean color, List<String> accessLimit) {
         Totals totals = cluster.totals();
         List<StyledLine> lines = new ArrayList<>();
         lines.add(new StyledLine(color)
@@ -41,6 +43,9 @@ record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster, l
         EncryptionStatus encryption = server.encryption().get();
         lines.add(field("Encryption", describe(encryption), Style.PLAIN, color));
         encryption.advice().forEach(advice -> lines.add(field("", advice, Style.WARNING, color)));
+        for (int i = 0; i < accessLimit.size(); i++) {
+            lines.add(field(i == 0 ? "Access" : "", accessLimit.get(i), Style.PLAIN, color));
+        }
         lines.add(field("Nodes", NodeList.states(totals), Style.PLAIN, color));
         cluster.maintenance().stream()
                 .limit(MAX_ALERTS)
@@ -93,12 +98,34 @@ record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster, l
                 Math.max(0, Duration.between(server.start(), cluster.now()).toSeconds()));
     }
 
-    private static String describe(EncryptionStatus encryption) {
+    private String describe(EncryptionStatus encryption) {
         return switch (encryption.mode()) {
-            case OPEN -> "off. To encrypt cluster traffic: corelink encrypt";
+            case OPEN -> "off" + howToEncrypt(encryption);
             case MIXED -> "mixed. Unencrypted nodes are still accepted";
             case SEALED -> "on";
         };
+    }
+
+    /** All nodes advise the same CA node, so following this on several doesn't make two clusters. */
+    private String howToEncrypt(EncryptionStatus encryption) {
+        if (!encryption.otherCluster().isEmpty() || encryption.fixedMode().isPresent()) {
+            // The advice below has the next step.
+            return "";
+        }
+        List<NodeView> online = cluster.view().nodes().stream()
+                .filter(node -> node.isAlive() && !node.state().simulated())
+                .sorted(Comparator.comparing(NodeView::name))
+                .toList();
+        if (server.launch() == ServerFacts.Launch.SERVICE) {
+            return ". To encrypt cluster traffic: corelink setup"
+                    + online.stream()
+                            .map(node -> " " + (node.self() ? "localhost" : SshTarget.address(node)))
+                            .collect(Collectors.joining());
+        }
+        return online.isEmpty() || online.getFirst().self()
+                ? ". To encrypt cluster traffic: corelink encrypt"
+                : ". To encrypt cluster traffic, run corelink invite on "
+                        + online.getFirst().name() + ", and paste its command here.";
     }
 
     private String gpus(Totals totals) {

@@ -25,6 +25,7 @@ import org.corelink.job.command.RerunAction;
 import org.corelink.job.command.SweepResults;
 import org.corelink.job.command.WaitAction;
 import org.corelink.job.kill.JobKiller;
+import org.corelink.job.run.LeftOutNodes;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonObject;
@@ -62,6 +63,7 @@ public final class TerminalFeature implements Feature {
             Supplier<JobTracker> jobs,
             SlurmListing slurm,
             JobKiller killer,
+            Supplier<List<String>> accessLimit,
             Function<ApiRequest, ApiResponse> api) {}
 
     public TerminalFeature(ServerFacts server, Sources sources, ReportedResults reported) {
@@ -89,22 +91,48 @@ public final class TerminalFeature implements Feature {
                         (request, arguments) -> new LogsAction(
                                         jobs(request, arguments), arguments, sources.killer()::runProcesses)
                                 .run()),
-                LocalCommand.forAnyone(
+                searching(
                         JobSyntax.WAIT,
                         (request, arguments) -> new WaitAction(jobs(request, arguments), arguments, sweeps).run()),
-                LocalCommand.forAnyone(
+                searching(
                         JobSyntax.KILL,
                         (request, arguments) -> new KillAction(
                                         jobs(request, arguments), sources.killer(), arguments, request.terminal())
                                 .run()),
-                LocalCommand.forAnyone(
+                searching(
                         JobSyntax.RERUN,
                         (request, arguments) ->
                                 new RerunAction(jobs(request, arguments), arguments, request.terminal()).run()),
                 LocalCommand.forViewers(TerminalSyntax.MODELS, this::models),
                 LocalCommand.forViewers("status", this::status),
+                LocalCommand.forViewers(
+                        SetupState.COMMAND,
+                        request -> LocalReply.ok(SetupState.of(
+                                        server.node(),
+                                        server.url(request.httpsPort()),
+                                        server.encryption().get())
+                                .toJson())),
                 LocalCommand.forViewers("gpu-report", this::gpuReport),
                 LocalCommand.forViewers("api", this::api));
+    }
+
+    /** A command that replies with steps. With a search, it first names the nodes whose jobs it can't find. */
+    private LocalCommand searching(CommandSyntax syntax, LocalCommand.ParsedHandler handler) {
+        LeftOutNodes leftOut = new LeftOutNodes();
+        return LocalCommand.forAnyone(syntax, (request, arguments) -> {
+            boolean isSearch = !String.join("", arguments.words()).isBlank() && !JobLookup.areIds(arguments.words());
+            List<String> notes = isSearch && request.caller().mayView()
+                    ? LeftOutNodes.forSearch(sources.snapshots().get().view())
+                    : List.of();
+            try {
+                LocalReply reply = handler.run(request, arguments);
+                ClientSteps warnings = new ClientSteps();
+                leftOut.unheard(request.caller().user(), notes, Instant.now()).forEach(warnings::warn);
+                return warnings.before(reply);
+            } catch (CommandException e) {
+                throw e.followedBy(notes);
+            }
+        });
     }
 
     private JobLookup jobs(LocalRequest request, CommandArguments arguments) {
@@ -154,8 +182,8 @@ public final class TerminalFeature implements Feature {
                         && node.state().gpus().stream().anyMatch(gpu -> !node.isFree(gpu)))) {
             terminal.columns()
                     .ifPresent(width -> lines.addAll(TextTable.wrap(
-                            "Users on other nodes are n/a because cluster traffic is unencrypted. To change that:"
-                                    + " corelink invite",
+                            "Users on other nodes are n/a because cluster traffic is unencrypted. For the next step:"
+                                    + " corelink status",
                             width)));
         }
         return reply(lines);
@@ -174,7 +202,9 @@ public final class TerminalFeature implements Feature {
         List<String> arguments = request.arguments();
         if (arguments.isEmpty()) {
             return reply(report.lines(
-                    request.terminal().columns(), request.terminal().color()));
+                    request.terminal().columns(),
+                    request.terminal().color(),
+                    sources.accessLimit().get()));
         }
         boolean isComplete = server.launch() != ServerFacts.Launch.CONTAINER;
         return arguments.equals(List.of("--server-json")) || (isComplete && arguments.equals(List.of("--json")))

@@ -6,6 +6,7 @@ import static org.corelink.ui.terminal.CommandSyntax.JSON;
 import java.util.List;
 import java.util.stream.Stream;
 import org.corelink.job.list.JobList;
+import org.corelink.job.list.UnlistedNode;
 import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.CommandArguments;
@@ -18,8 +19,11 @@ import org.corelink.ui.terminal.CommandSyntax.Option;
 public final class JobSyntax {
     public static final Option FOLLOW =
             new Option(List.of("-f", "--follow"), CommandSyntax.Arity.NONE, "", "Keep printing until the job ends.");
-    static final Option TAIL =
-            Option.value("--tail", "N", "Start with the job's last N lines. A progress bar counts as its last state.");
+    static final Option TAIL = new Option(
+            List.of("-n", "--tail"),
+            CommandSyntax.Arity.ONE,
+            "N",
+            "Start with the job's last N lines. A progress bar counts as its last state.");
     static final Option YES = new Option(
             List.of("-y", "--yes"),
             CommandSyntax.Arity.NONE,
@@ -92,7 +96,13 @@ public final class JobSyntax {
             throws CommandException {
         int count = found.entries().size();
         if (given.has(YES)) {
-            JobTable.notes(found).forEach(steps::warn);
+            // LeftOutNodes has named the others.
+            List<UnlistedNode> partial = found.unlisted().stream()
+                    .filter(node -> node.reason() != UnlistedNode.Reason.UNENCRYPTED
+                            && node.reason() != UnlistedNode.Reason.NOT_SHARED)
+                    .toList();
+            JobTable.notes(new JobList(found.time(), found.entries(), partial, found.period()))
+                    .forEach(steps::warn);
         } else if (given.has(JSON)) {
             throw CommandException.usage("With --json, a search needs --yes. Nothing was changed.");
         } else {

@@ -46,6 +46,7 @@ import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.slurm.SlurmJobs;
 import org.corelink.shared.Impure;
 import org.corelink.shared.files.FolderWatch;
+import org.corelink.shared.text.CommandStyle;
 import org.corelink.ui.Feature;
 import org.corelink.ui.api.Route;
 import org.corelink.ui.context.Console;
@@ -195,7 +196,8 @@ public final class Reserving implements Feature {
     public Map<String, HttpServlet> servlets() {
         return Map.of(
                 ReservationServlet.PATH,
-                new ReservationServlet(control(), console.get(Permission.class), console::view));
+                new ReservationServlet(
+                        control(), console.get(Permission.class), console::view, console.get(CommandStyle.class)));
     }
 
     @Override

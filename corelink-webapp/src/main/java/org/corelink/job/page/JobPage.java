@@ -22,7 +22,6 @@ import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Quantity;
-import org.corelink.cluster.simulation.Demo;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobSummary;
 import org.corelink.job.cluster.Job;
@@ -71,7 +70,6 @@ public class JobPage {
     private final @Nullable JobCells cells;
     private final boolean hasId;
     private final String reader;
-    private final String portOption;
     private final Instant now = Instant.now();
     private final JobHistory.Samples samples;
 
@@ -82,7 +80,6 @@ public class JobPage {
         program = Objects.requireNonNullElse(request.getParameter("program"), "");
         reader = Objects.requireNonNullElse(request.getRemoteUser(), "");
         zone = new ReaderZone(request);
-        portOption = console.get(Demo.class) == Demo.BESIDE ? "--port " + request.getLocalPort() + " " : "";
         String id = Objects.requireNonNullElse(request.getParameter("id"), "");
         Predicate<JobPart> isOfUser = part -> part.record().labels().user().equals(request.getParameter("user"));
         status = tracker.all(JobPeriod.ALL.length(), part -> part.hasId(id)).stream()
@@ -296,7 +293,7 @@ public class JobPage {
         if (!job.isDetached() || !maySee()) {
             return List.of();
         }
-        String id = portOption + ShellWord.of(job.shortId());
+        String id = ShellWord.of(job.shortId());
         Map.Entry<String, String> logs = Map.entry("read", "corelink logs " + id);
         return isOwn && job.stored() != null && status().state().isOver()
                 ? List.of(logs, Map.entry("rerun", "corelink rerun " + id))

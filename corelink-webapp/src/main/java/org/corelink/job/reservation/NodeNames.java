@@ -74,7 +74,7 @@ public final class NodeNames {
         String command = "corelink " + verb
                 + arguments.stream().map(word -> " " + ShellWord.of(word)).collect(Collectors.joining());
 
-        return "Reservations on other nodes need an encrypted cluster (an admin can run corelink invite).\n"
+        return "Reservations on other nodes need an encrypted cluster (to see how, run corelink status).\n"
                 + "Run the command on " + node.name() + " instead: " + ssh(node) + " "
                 + remoteCommand(command);
     }

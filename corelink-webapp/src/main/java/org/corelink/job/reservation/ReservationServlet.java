@@ -20,6 +20,7 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.reservation.ReservationControl.Result;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
+import org.corelink.shared.text.CommandStyle;
 import org.corelink.shared.text.TypedDuration;
 import org.corelink.shared.text.TypedTime;
 import org.corelink.ui.page.ReaderZone;
@@ -35,8 +36,11 @@ public final class ReservationServlet extends FormServlet {
     private final transient ReservationControl reservations;
     private final transient Permission permission;
     private final transient Supplier<ClusterView> view;
+    private final transient CommandStyle style;
 
-    public ReservationServlet(ReservationControl reservations, Permission permission, Supplier<ClusterView> view) {
+    public ReservationServlet(
+            ReservationControl reservations, Permission permission, Supplier<ClusterView> view, CommandStyle style) {
+        this.style = style;
         this.view = view;
         this.reservations = reservations;
         this.permission = permission;
@@ -86,7 +90,7 @@ public final class ReservationServlet extends FormServlet {
         response.setContentType("application/json;charset=UTF-8");
         response.getWriter()
                 .write(JsonFields.toText(json -> json.text("text", new ReaderZone(request).localise(result.text()))
-                        .text("commands", commands.orElse(null))));
+                        .text("commands", commands.map(style::apply).orElse(null))));
     }
 
     private static void answer(HttpServletResponse response, Result result, ReaderZone zone) throws IOException {

@@ -63,9 +63,6 @@ public final class Placement {
     /** A job's record arrives within this time after its node was chosen. */
     private static final Duration ARRIVAL = Duration.ofSeconds(30);
 
-    /** A user's submissions with shorter pauses are one loop, which needs a note only once. */
-    private static final Duration LOOP_PAUSE = Duration.ofSeconds(5);
-
     private static final Duration RESTART = Duration.ofSeconds(30);
 
     private static final int FIXED_ARGUMENTS = 4;
@@ -85,6 +82,7 @@ public final class Placement {
     private final Supplier<List<GpuPause>> pauses;
     private final QueueEngine engine;
     private final RefusedNodes refused = new RefusedNodes();
+    private final LeftOutNodes leftOut = new LeftOutNodes();
 
     private record Choice(NodeId node, String user, int gpus, Instant time) {}
 
@@ -122,7 +120,7 @@ public final class Placement {
             }
             return LocalReply.ok(
                     words.get(1).equals(ANY)
-                            ? placeAnywhere(question(request.caller(), words), Instant.now())
+                            ? placeWithNotes(question(request.caller(), words), Instant.now())
                             : placeOn(
                                     awaitRestart(words.get(1)), request.caller().user(), Instant.now()));
         } catch (CommandException e) {
@@ -134,7 +132,8 @@ public final class Placement {
     private NodeView awaitRestart(String name) throws CommandException, InterruptedException {
         NodeId id = NodeNames.find(view.get(), name).id();
         var _ = Admission.await(
-                RESTART, () -> view.get().nodes().stream().noneMatch(node -> node.id().equals(id) && hasJustStopped(node)));
+                RESTART,
+                () -> view.get().nodes().stream().noneMatch(node -> node.id().equals(id) && hasJustStopped(node)));
         return NodeNames.find(view.get(), name);
     }
 
@@ -190,6 +189,23 @@ public final class Placement {
                 Objects.requireNonNull(isContext.get(true)).stream().findFirst().orElse(RefusedNodes.ALL_JOBS));
     }
 
+    private String placeWithNotes(Question question, Instant now) throws CommandException {
+        List<String> notes = LeftOutNodes.forPlacement(
+                view.get().nodes().stream()
+                        .filter(node ->
+                                !node.state().hasReadGpus() || question.search.possible(node) >= question.count),
+                now);
+        try {
+            String choice = placeAnywhere(question, now);
+            return leftOut.unheard(question.search.user(), notes, now).stream()
+                            .map(note -> "note " + note + "\n")
+                            .collect(Collectors.joining())
+                    + choice;
+        } catch (CommandException e) {
+            throw e.followedBy(notes);
+        }
+    }
+
     private synchronized String placeAnywhere(Question question, Instant now) throws CommandException {
         String user = question.search.user();
         pending.remove(question.command);
@@ -207,7 +223,8 @@ public final class Placement {
                                 : ("No other node can take the job. Nothing was started. " + note).strip()));
         pending.put(question.command, new Choice(best.id(), user, question.count, now));
         Instant previous = lastChoices.put(user, now);
-        boolean isInLoop = previous != null && previous.plus(LOOP_PAUSE).isAfter(now);
+        boolean isInLoop =
+                previous != null && previous.plus(LeftOutNodes.LOOP_PAUSE).isAfter(now);
         return (note.isEmpty() || isInLoop ? "" : "note " + note + "\n") + describe(best);
     }
 

@@ -101,7 +101,7 @@ public enum HostTrait {
         } else if (!user.equals(ROOT_USER)) {
             traits.add(USER);
         }
-        if (command.startsWith("./")) {
+        if (command.contains("/")) {
             traits.add(CLONE);
         }
         return traits;

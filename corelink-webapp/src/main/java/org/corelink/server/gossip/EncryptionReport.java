@@ -85,7 +85,8 @@ final class EncryptionReport {
                 self.settings().isOrdered(),
                 caNode,
                 nodes.stream().map(this::describe).toList(),
-                notes());
+                notes(),
+                List.copyOf(useOtherKeys));
     }
 
     private NodeEncryption describe(NodeView node) {

@@ -2,6 +2,7 @@ package org.corelink.server.gossip;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -47,7 +48,10 @@ public final class StoredMode {
         } catch (SettingsException _) {
             throw unclear(file);
         } catch (IOException e) {
-            throw new StartException("Can't read the gossip mode: " + FileErrors.describe(e), e);
+            throw new StartException(
+                    "Can't read the gossip mode: " + FileErrors.describe(e)
+                            + (e instanceof AccessDeniedException ? ". Run the command again with sudo." : ""),
+                    e);
         }
     }
 

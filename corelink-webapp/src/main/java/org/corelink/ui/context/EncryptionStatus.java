@@ -14,6 +14,7 @@ import org.corelink.gossip.Mode;
  * @param caNode name of the CA node, if this node has joined one
  * @param nodes all known nodes in the order of the view, including this one and those that are offline
  * @param notes what an admin needs to know besides the next steps of the nodes, in complete sentences
+ * @param otherCluster IP addresses that send encrypted traffic with keys that this node doesn't have
  */
 public record EncryptionStatus(
         Mode mode,
@@ -21,15 +22,27 @@ public record EncryptionStatus(
         boolean ordered,
         Optional<String> caNode,
         List<NodeEncryption> nodes,
-        List<String> notes) {
+        List<String> notes,
+        List<String> otherCluster) {
     public static final String SIMULATION =
-            "This is a simulation with temporary keys. To encrypt a real cluster, start CoreLink without --simulate.";
+            "This is a simulation with temporary keys, so its encryption can't be changed.";
 
     private static final int MAX_STEPS = 5;
 
     public EncryptionStatus {
         nodes = List.copyOf(nodes);
         notes = List.copyOf(notes);
+    }
+
+    /** Without another cluster on the network. */
+    public EncryptionStatus(
+            Mode mode,
+            Optional<Mode> fixedMode,
+            boolean ordered,
+            Optional<String> caNode,
+            List<NodeEncryption> nodes,
+            List<String> notes) {
+        this(mode, fixedMode, ordered, caNode, nodes, notes, List.of());
     }
 
     /** The nodes that drop out of the cluster when unencrypted traffic is turned off. */

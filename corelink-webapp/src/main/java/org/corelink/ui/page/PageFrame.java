@@ -8,6 +8,7 @@ import java.util.List;
 import org.corelink.auth.access.Role;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.Mode;
+import org.corelink.shared.text.CommandStyle;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.context.ConsoleFacts;
 import org.corelink.ui.context.Menu;
@@ -39,6 +40,12 @@ public class PageFrame {
     /** The pages of features in the menu. */
     public List<Menu.Entry> getMenu() {
         return console.get(Menu.class).shown();
+    }
+
+    /** A command, or a text with commands, as it's typed on this node. */
+    public String command(String text) {
+        CommandStyle style = console.get(CommandStyle.class);
+        return (request.getRemoteUser() == null ? style.withoutPath() : style).apply(text);
     }
 
     public String getSiteName() {

@@ -11,8 +11,11 @@ import org.corelink.ui.terminal.CommandSyntax.Option;
 /** The commands that list the cluster. */
 public final class TerminalSyntax {
 
-    public static final Option ALL =
-            Option.flag("--all", "Include all finished jobs: 30 days for this node, and up to 7 for others.");
+    public static final Option ALL = new Option(
+            List.of("-a", "--all"),
+            CommandSyntax.Arity.NONE,
+            "",
+            "Include all finished jobs: 30 days for this node, and up to 7 for others.");
 
     public static final Option LONG =
             Option.flag("--long", "Print a terminal's table also into a pipe: with IDs, and 24 hours of results.");

@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.PrintableText;
+import org.corelink.shared.text.CommandStyle;
 
 /**
  * What {@code lib/steps} does in the caller's process, because the server must not: it reads logs, sends signals and calls SSH. The reply
@@ -141,5 +143,17 @@ public final class ClientSteps {
 
     public LocalReply reply() {
         return new LocalReply(LocalReply.STEPS, text.toString(), "");
+    }
+
+    /** These steps, followed by those of a reply. */
+    public LocalReply before(LocalReply steps) {
+        text.append(steps.output());
+        return reply();
+    }
+
+    static String withStyledWarnings(String steps, CommandStyle style) {
+        return Stream.of(steps.split("\n", -1))
+                .map(step -> step.startsWith("warn") ? style.apply(step) : step)
+                .collect(Collectors.joining("\n"));
     }
 }

@@ -71,7 +71,10 @@ public record CommandArguments(Map<String, String> options, List<String> words) 
         while (!rest.isEmpty()) {
             String word = rest.remove();
             Matcher parts = OPTION.matcher(word);
-            Option option = parts.matches() ? syntax.option(parts.group(1)).orElse(null) : null;
+            // In a search, -anna and -a100 aren't the flag -a.
+            Option option = parts.matches() && !word.matches("-a.++")
+                    ? syntax.option(parts.group(1)).orElse(null)
+                    : null;
             if (word.equals("--")) {
                 words.addAll(rest);
                 rest.clear();

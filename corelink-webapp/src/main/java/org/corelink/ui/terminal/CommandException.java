@@ -1,5 +1,7 @@
 package org.corelink.ui.terminal;
 
+import java.util.List;
+
 /** Ends a command with an exit code and a message. */
 public final class CommandException extends Exception {
     public static final int FAILED = 1;
@@ -31,5 +33,10 @@ public final class CommandException extends Exception {
 
     public static CommandException usage(String message) {
         return new CommandException(USAGE, message);
+    }
+
+    /** The same with more lines. */
+    public CommandException followedBy(List<String> lines) {
+        return lines.isEmpty() ? this : new CommandException(code, getMessage() + "\n" + String.join("\n", lines));
     }
 }

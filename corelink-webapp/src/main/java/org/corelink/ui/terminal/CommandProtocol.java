@@ -40,6 +40,10 @@ final class CommandProtocol {
     private static final int MAX_NAME = 64;
     private static final int MAX_PATH = 4_096;
 
+    /** The output of other commands can have users' own command lines, which must stay as they are. */
+    private static final Set<String> WITH_ADVICE =
+            Set.of("status", "nodes", "reserve", "release", "drain", "undrain", "role", "place");
+
     private final LocalServer.Settings settings;
     private final Map<String, LocalCommand> commands;
 
@@ -56,11 +60,21 @@ final class CommandProtocol {
         connection.send("server " + connection.challenge() + " "
                 + ProcessHandle.current().pid() + " " + settings.httpsPort() + " "
                 + PrintableText.clean(settings.data().toString(), MAX_PATH));
-        LocalReply reply = reply(connection, read(connection));
-        String error = terminated(reply.error());
-        String output = terminated(reply.output());
+        Message message = read(connection);
+        LocalReply reply = reply(connection, message);
+        String error = terminated(settings.style().apply(reply.error()));
+        String output = terminated(styledOutput(message, reply));
         connection.send(
                 "reply " + reply.exitCode() + " " + length(error) + " " + length(output) + "\n" + error + output);
+    }
+
+    private String styledOutput(Message message, LocalReply reply) {
+        boolean hasAdvice =
+                WITH_ADVICE.contains(message.command()) && !reply.output().matches("(?s)[\\[{].*+");
+        if (reply.exitCode() == LocalReply.STEPS) {
+            return ClientSteps.withStyledWarnings(reply.output(), settings.style());
+        }
+        return hasAdvice ? settings.style().apply(reply.output()) : reply.output();
     }
 
     private static Message read(LocalConnection connection) throws IOException {
@@ -129,8 +143,11 @@ final class CommandProtocol {
             return LocalReply.notUnderstood();
         }
         if (command.needsRole() && !caller.mayView() && access instanceof AccessDecision.Denied(AccessRefusal reason)) {
+            List<String> limit =
+                    reason == AccessRefusal.NO_ROLE ? settings.accessLimit().get() : List.of();
             return LocalReply.failure(
-                    LocalReply.NO_ROLE, reason.describe(PrintableText.clean(caller.user(), MAX_NAME)));
+                    LocalReply.NO_ROLE,
+                    reason.describe(PrintableText.clean(caller.user(), MAX_NAME)) + "\n" + String.join("\n", limit));
         }
         try {
             return command.handler()

@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.corelink.auth.AccessDecision;
 import org.corelink.cluster.simulation.Demo;
 import org.corelink.node.linux.SocketTable;
 import org.corelink.node.syscall.TcpConnections;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.CommandStyle;
 
 /**
  * Listens for local commands. It uses TCP on the loopback interface because Bash can connect to that without starting another program, and
@@ -62,8 +64,15 @@ public final class LocalServer implements Closeable {
      * What clients learn about this server, and how it finds their roles.
      *
      * @param data the node's data directory, as a path on the host
+     * @param accessLimit explains why an account has no role
      */
-    public record Settings(int httpsPort, Path data, boolean isInContainer, Accounts accounts) {}
+    public record Settings(
+            int httpsPort,
+            Path data,
+            boolean isInContainer,
+            Accounts accounts,
+            Supplier<List<String>> accessLimit,
+            CommandStyle style) {}
 
     /** Looks up roles; may block. */
     @FunctionalInterface

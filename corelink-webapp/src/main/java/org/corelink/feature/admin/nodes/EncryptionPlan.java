@@ -31,7 +31,8 @@ record EncryptionPlan(EncryptionStatus status) {
     /** Whether this node is unencrypted next to a cluster that it should probably join instead of starting a second one. */
     boolean isBesideEncryptedCluster() {
         return status.mode() == Mode.OPEN
-                && !nodes(node -> node.state() == State.OTHER_CLUSTER).isEmpty();
+                && !(status.otherCluster().isEmpty()
+                        && nodes(node -> node.state() == State.OTHER_CLUSTER).isEmpty());
     }
 
     /** Whether some node would follow the order to turn off unencrypted traffic, and hasn't been given it. */

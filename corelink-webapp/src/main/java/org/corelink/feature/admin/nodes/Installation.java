@@ -1,20 +1,21 @@
 package org.corelink.feature.admin.nodes;
 
 import java.util.Locale;
+import org.corelink.shared.text.CommandStyle;
 
 /** How CoreLink runs on a node, which decides how its command is typed there. */
 public enum Installation {
     /** With {@code corelink serve} or {@code corelink start}. */
-    COMMAND("corelink"),
-    SERVICE("sudo corelink"),
-    CLONE("./corelink"),
+    COMMAND(CommandStyle.PLAIN),
+    SERVICE(CommandStyle.SERVICE),
+    CLONE(CommandStyle.CLONE),
     /** In a container of {@code docker run}. */
-    DOCKER("docker exec -i corelink corelink");
+    DOCKER(CommandStyle.DOCKER);
 
     private final String program;
 
-    Installation(String program) {
-        this.program = program;
+    Installation(CommandStyle style) {
+        program = style.before("join");
     }
 
     /** The start of a command line that can read standard input and write the data directory. */

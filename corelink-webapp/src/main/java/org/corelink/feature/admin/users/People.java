@@ -18,6 +18,7 @@ import org.corelink.auth.AccountReview;
 import org.corelink.auth.access.LastSignIns;
 import org.corelink.auth.access.Role;
 import org.corelink.auth.access.RoleFile;
+import org.corelink.auth.access.RoleGrant;
 import org.corelink.auth.pam.AccountCheck;
 import org.corelink.auth.pam.AccountCheck.PamAnswer;
 import org.corelink.auth.pam.AccountCheck.PamQuestion;
@@ -56,8 +57,13 @@ public final class People implements Feature {
 
     @Override
     public List<LocalCommand> localCommands() {
-        return List.of(LocalCommand.forAnyone(
-                LinkCommand.NAME, request -> console.get(LinkCommand.class).run(request)));
+        return List.of(
+                LocalCommand.forAnyone(
+                        LinkCommand.NAME,
+                        request -> console.get(LinkCommand.class).run(request)),
+                LocalCommand.forViewers(
+                        RoleAction.SYNTAX,
+                        (request, arguments) -> new RoleAction(console, request.caller(), arguments).run()));
     }
 
     private RoleFile roles() {
@@ -130,9 +136,7 @@ public final class People implements Feature {
      * @throws IOException if the file of roles cannot be read or written
      */
     synchronized String set(String name, Role role) throws IOException, InterruptedException {
-        PamAnswer.Granted person = granted(ask(name))
-                .orElseThrow(() -> new IllegalArgumentException("This node has no account \"" + name
-                        + "\" that can sign in. Check the spelling, or create the account first"));
+        PamAnswer.Granted person = account(name);
         String spelled = person.account().name();
         boolean isAdmin = roles().of(person).contains(Role.ADMIN);
         if (isAdmin
@@ -145,6 +149,16 @@ public final class People implements Feature {
         roles().set(person, role);
         var _ = console.get(AccountReview.class).review(spelled);
         return spelled;
+    }
+
+    Optional<Role> roleOf(String name) throws InterruptedException {
+        return roles().grant(account(name)).map(RoleGrant::role);
+    }
+
+    private PamAnswer.Granted account(String name) throws InterruptedException {
+        return granted(ask(name))
+                .orElseThrow(() -> new IllegalArgumentException("This node has no account \"" + name
+                        + "\" that can sign in. Check the spelling, or create the account first"));
     }
 
     @Override

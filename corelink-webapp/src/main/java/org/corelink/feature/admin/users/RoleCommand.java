@@ -3,7 +3,6 @@ package org.corelink.feature.admin.users;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import org.corelink.auth.access.Role;
 import org.corelink.shared.Impure;
@@ -46,9 +45,6 @@ record RoleCommand(People people) {
     }
 
     private static Role role(String word) throws InvalidArgumentException {
-        return Arrays.stream(Role.values())
-                .filter(role -> role.roleName().equals(word.toLowerCase(Locale.ROOT)))
-                .findFirst()
-                .orElseThrow(() -> new InvalidArgumentException("[role] must be one of " + ROLES));
+        return Role.named(word).orElseThrow(() -> new InvalidArgumentException("[role] must be one of " + ROLES));
     }
 }
