@@ -130,15 +130,15 @@ class ClientToolsIT {
     @Test
     void remoteCommandFallsBackToTheCloneWhereThisBuildIsMissing() throws Exception {
         String script = """
-                lib=$PWD/clone/corelink-host/target/apps/build/lib
-                mkdir -p "$lib"
-                cp "$(dirname "$(readlink -f "$(command -v corelink)")")/../lib/ssh" "$lib"
-                printf '#!/bin/sh\\necho clone "$@"\\n' >clone/corelink
-                chmod +x clone/corelink
-                source "$lib/ssh"
-                make_remote_command call
-                PATH=/usr/bin:/bin sh -c "$remote_command"
-                """;
+            lib=$PWD/clone/corelink-host/target/apps/build/lib
+            mkdir -p "$lib"
+            cp "$(dirname "$(readlink -f "$(command -v corelink)")")/../lib/ssh" "$lib"
+            printf '#!/bin/sh\\necho clone "$@"\\n' >clone/corelink
+            chmod +x clone/corelink
+            source "$lib/ssh"
+            make_remote_command call
+            PATH=/usr/bin:/bin sh -c "$remote_command"
+            """;
         assertThat(node.as(ANNA, script)).isEqualTo("clone remote xcall\n0");
     }
 }

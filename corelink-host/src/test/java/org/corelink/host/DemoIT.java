@@ -177,6 +177,13 @@ class DemoIT {
                 .contains("simulated")
                 .doesNotContain("ssh");
         assertThat(piped("./corelink reserve --node sim-007 --for 1h --json")).contains("\"ssh\":\"ssh ");
+        assertThat(piped("./corelink get-ca; ./corelink status"))
+                .contains("SHA-256")
+                .doesNotContain("--simulate");
+        assertThat(piped("eval \"$(./corelink kill 999 2>&1 | sed 's/.*: //')\""))
+                .contains("lr-");
+        assertThat(piped("eval \"$(./corelink run --name 2>&1 | sed 's/.*: //')\""))
+                .contains("Usage: ./corelink run");
         assertThat(piped("ss -Hltn").lines()).allMatch(line -> line.contains("127."));
 
         findFailureAndCancel(link(welcome));
@@ -218,6 +225,8 @@ class DemoIT {
             assertThat(browser.texts("main"))
                     .noneMatch(text -> text.contains("Likely cause") || text.contains("Worker exits"));
             browser.screenshot("demo-failed-job");
+            assertThat(piped("cd /; " + browser.texts("#command-read").getFirst()))
+                    .contains("loss is NaN");
 
             browser.open(link.group(1) + "jobs?state=queued");
             browser.click("tr:has([data-row$='-20']) .cancel-job");

@@ -63,10 +63,10 @@ final class BackupCommand extends HostCommand {
         if (container.isPresent()) {
             printStepsForHost(container.get(), terminal);
         } else {
-            String restore = "corelink restore " + ShellWord.of(file.getFileName());
-            boolean isOfService = context.settings().data().origin() == DataFolder.Origin.SERVICE;
             terminal.print("To restore it on a new node, run: "
-                    + (isOfService ? "sudo " + restore + " --data " + ShellWord.of(folder) : restore));
+                    + context.style().withoutPath().before("restore") + " restore "
+                    + ShellWord.of(file.getFileName())
+                    + (context.settings().data().isOfService(context.host()) ? " --data " + ShellWord.of(folder) : ""));
         }
         return ExitCode.DONE;
     }
@@ -75,7 +75,8 @@ final class BackupCommand extends HostCommand {
         if (context.ownContainer().isPresent()) {
             return "The container has no access to the host's directories. Give a file name without a directory.";
         }
-        return failure instanceof AccessDeniedException && context.host().process().root()
+        return failure instanceof AccessDeniedException
+                        && context.host().process().root()
                 ? FileAccess.ROOT_SQUASH + " Choose a local directory, such as /var/backups."
                 : "Choose a directory you can write to.";
     }

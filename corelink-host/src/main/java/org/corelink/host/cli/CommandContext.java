@@ -11,6 +11,7 @@ import org.corelink.host.machine.HostFacts.InvokingUser;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.node.exec.ProgramRunner;
 import org.corelink.shared.files.SettingsFile.SettingsException;
+import org.corelink.shared.text.CommandStyle;
 
 /**
  * The environment of a command.
@@ -35,6 +36,21 @@ record CommandContext(
     /** The container of CoreLink in which this command runs; empty on a host. */
     Optional<OwnContainer> ownContainer() {
         return host.application().flatMap(OwnContainer::of);
+    }
+
+    /** How this installation's commands are typed. */
+    CommandStyle style() {
+        return ownContainer()
+                .filter(own -> !own.isFromStart())
+                .map(own -> CommandStyle.container(own.engine()))
+                .orElseGet(() -> (settings.data().isOfService(host) ? CommandStyle.SERVICE : CommandStyle.PLAIN)
+                        .withProgram(host.command()));
+    }
+
+    /** The same with an {@link AdvisingTerminal}. */
+    CommandContext advising(boolean includesResults) {
+        return new CommandContext(
+                new AdvisingTerminal(terminal, style(), includesResults), host, starter, runner, settings, options);
     }
 
     /** The names and addresses of this node. */
@@ -89,9 +105,11 @@ record CommandContext(
     }
 
     ExitCode notRunning() {
-        terminal.printError(
-                "There's no CoreLink container on this node. Create one with 'corelink start'. If CoreLink runs as a"
-                        + " service, use systemctl and journalctl instead.");
+        terminal.printError("There's no CoreLink container on this node."
+                + (DataFolder.isServiceInUse(host)
+                        ? ""
+                        : " Create one with 'corelink start'. If CoreLink runs as a service, use systemctl and"
+                                + " journalctl instead."));
         return ExitCode.NOT_RUNNING;
     }
 }

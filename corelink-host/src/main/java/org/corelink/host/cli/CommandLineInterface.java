@@ -17,6 +17,7 @@ import org.corelink.shared.StartException;
 import org.corelink.shared.files.ErrorText;
 import org.corelink.shared.files.FileErrors;
 import org.corelink.shared.files.SettingsFile.SettingsException;
+import org.corelink.shared.text.CommandStyle;
 import picocli.CommandLine;
 import picocli.CommandLine.InitializationException;
 import picocli.CommandLine.ParameterException;
@@ -134,12 +135,14 @@ public final class CommandLineInterface {
             return ExitCode.FAILED;
         }
         ProgramRunner used = command.verbose ? runner.loggedTo(terminal::printError) : runner;
-        CommandContext context = new CommandContext(terminal, host, starter, used, settings, command.global);
+        CommandContext context = new CommandContext(terminal, host, starter, used, settings, command.global)
+                .advising(subcommand.printsAdvice() && !parser.getParseResult().hasMatchedOption("--json"));
         ExitCode result = run(subcommand, command, context);
         if (result != ExitCode.DONE
                 && context.ownContainer().filter(OwnContainer::isFromStart).isPresent()) {
-            terminal.printError("This container is managed by 'corelink start' on the host."
-                    + " Run the command there: corelink " + subcommand.verb());
+            context.terminal()
+                    .printError("This container is managed by 'corelink start' on the host."
+                            + " Run the command there: corelink " + subcommand.verb());
         }
         return result;
     }
@@ -150,30 +153,32 @@ public final class CommandLineInterface {
 
     private ExitCode run(Subcommand subcommand, HostCommand command, CommandContext context) {
         try {
-            return command.run(context);
+            Optional<ExitCode> redirected = ServiceAdvice.give(subcommand, context);
+            return redirected.isPresent() ? redirected.get() : command.run(context);
         } catch (DockerException e) {
-            terminal.printError(e.getMessage());
-            if (subcommand.group() == Subcommand.Group.CONTAINER) {
-                terminal.printError(
-                        "This command only manages the Docker container. To run CoreLink without Docker, use 'corelink"
-                                + " serve' or the systemd service.");
+            context.terminal().printError(String.valueOf(e.getMessage()));
+            if (subcommand.group() == Subcommand.Group.CONTAINER && !DataFolder.isServiceInUse(host)) {
+                context.terminal()
+                        .printError(
+                                "This command only manages the Docker container. To run CoreLink without Docker, use"
+                                        + " 'corelink serve' or the systemd service.");
             }
             return ExitCode.FAILED;
         } catch (StoreException | StartException e) {
-            terminal.printError(e.getMessage());
+            context.terminal().printError(String.valueOf(e.getMessage()));
             return ExitCode.FAILED;
         } catch (JoinException e) {
-            terminal.printError(e.getMessage());
+            context.terminal().printError(String.valueOf(e.getMessage()));
             return e.isUnreachable() ? ExitCode.NOT_RUNNING : ExitCode.FAILED;
         } catch (ConsoleException e) {
-            terminal.printError(e.getMessage());
+            context.terminal().printError(String.valueOf(e.getMessage()));
             return switch (e.kind()) {
                 case NO_RESPONSE -> ExitCode.NOT_RUNNING;
                 case INVALID_INPUT -> ExitCode.USAGE;
                 default -> ExitCode.FAILED;
             };
         } catch (SettingsException e) {
-            terminal.printError(e.getMessage());
+            context.terminal().printError(String.valueOf(e.getMessage()));
             return ExitCode.PREREQUISITE_MISSING;
         } catch (IOException e) {
             return fileError(e);
@@ -196,7 +201,7 @@ public final class CommandLineInterface {
     }
 
     private ExitCode usageError(String message, String topic) {
-        terminal.printError(message.strip());
+        terminal.printError(CommandStyle.PLAIN.withProgram(host.command()).apply(message.strip()));
         terminal.printError("See '" + host.command() + " help" + topic + "' for "
                 + (topic.isEmpty() ? "a list of commands." : "usage."));
         return ExitCode.USAGE;

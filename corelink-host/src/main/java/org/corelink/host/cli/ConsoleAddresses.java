@@ -67,7 +67,11 @@ final class ConsoleAddresses {
                 .toList();
         if (!invalid.isEmpty()) {
             terminal.printError("The certificate doesn't cover " + String.join(", ", invalid)
-                    + ". Browsers will show a warning there, so use one of the URLs above.");
+                    + ". Browsers will show a warning there, so use one of the URLs above."
+                    + (invalid.contains(names.name().toLowerCase(Locale.ROOT))
+                            ? " If the CA is from another node, run 'corelink invite' there and paste its command"
+                                    + " here. A new CA covers the names in --node-names."
+                            : ""));
         }
     }
 

@@ -33,13 +33,30 @@ record DataFolder(Path path, Origin origin, String source) {
         return user.home().resolve(".corelink");
     }
 
-    /** The service's directory if the service is enabled or running, unless the user has a directory that the service hasn't taken over. */
-    static Optional<DataFolder> ofService(Host host) throws IOException {
-        Path root = host.systemConfig().resolve("../..").normalize();
-        if (Stream.of(
+    private static Path root(Host host) {
+        return host.systemConfig().resolve("../..").normalize();
+    }
+
+    static boolean isServiceInstalled(Host host) {
+        return isServiceInUse(host) || Files.exists(root(host).resolve("usr/lib/systemd/system/corelink.service"));
+    }
+
+    /** Whether the service is enabled or running. */
+    static boolean isServiceInUse(Host host) {
+        return Stream.of(
                         "etc/systemd/system/multi-user.target.wants/corelink.service",
                         "run/systemd/units/invocation:corelink.service")
-                .noneMatch(link -> Files.isSymbolicLink(root.resolve(link)))) {
+                .anyMatch(link -> Files.isSymbolicLink(root(host).resolve(link)));
+    }
+
+    boolean isOfService(Host host) {
+        return path.equals(root(host).resolve("var/lib/corelink"));
+    }
+
+    /** The service's directory if the service is enabled or running, unless the user has a directory that the service hasn't taken over. */
+    static Optional<DataFolder> ofService(Host host) throws IOException {
+        Path root = root(host);
+        if (!isServiceInUse(host)) {
             return Optional.empty();
         }
         Path own = defaultOf(host.process().user());

@@ -10,7 +10,9 @@ import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.cli.PortOptions.ConsolePortOption;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.shared.JsonFields;
+import org.corelink.shared.JsonObject;
 import org.corelink.shared.tls.CaInstallSteps;
+import org.corelink.ui.terminal.LocalReply;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -68,9 +70,14 @@ final class GetCaCommand extends HostCommand {
     }
 
     private int port(CommandContext context) throws InterruptedException {
-        return port.number != null
-                ? port.number
-                : new ClusterAccess(context).containerPort().orElse(ClusterAccess.HTTPS);
+        if (port.number != null) {
+            return port.number;
+        }
+        ClusterAccess access = new ClusterAccess(context);
+        LocalReply status = access.local(null).call("status", List.of("--server-json"));
+        return status.exitCode() == 0
+                ? (int) JsonObject.read(status.output()).requiredNumber("port")
+                : access.containerPort().orElse(ClusterAccess.HTTPS);
     }
 
     /** The CA that the running console serves. Other users cannot read the data folder of a service. */

@@ -19,6 +19,7 @@ import org.corelink.host.machine.InterruptOnSignal;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.shared.JsonFields;
+import org.corelink.shared.text.CommandStyle;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,6 +78,9 @@ final class InviteCommand extends HostCommand {
         HostNames names = context.names();
         CertificateStore store = context.announcedStore();
         store.enrolment(names).requireOwnCa();
+        if (!SealCommand.mayCreateKeys(context, store.groupKeys(names))) {
+            return ExitCode.FAILED;
+        }
         store.ensure(names);
         Sealing sealing = store.groupKeys(names).seal(null);
         if (sealing.mode() == Mode.OPEN) {
@@ -146,12 +150,18 @@ final class InviteCommand extends HostCommand {
         }
         terminal.print("Run this on " + (uses == 1 ? "the new node:" : "each new node:"));
         terminal.print("");
-        terminal.print("  " + line);
+        // Scripts take the line from a pipe, so it stays as released there. For the service, it then calls sudo by
+        // itself.
+        String program = (terminal.isInteractive() ? context.style().withoutPath() : CommandStyle.PLAIN).before("join");
+        terminal.print("  " + session.command(program));
         terminal.print("");
-        terminal.print("For the systemd service, replace corelink with '" + Installation.SERVICE.program()
-                + "', and in a clone with '" + Installation.CLONE.program() + "'.");
-        terminal.print("If the new node runs CoreLink with docker run, insert this after the |: "
-                + context.ownContainer().map(own -> own.command("exec -i")).orElse("docker exec -i corelink"));
+        terminal.print("The part before --join depends on the new node: '" + Installation.SERVICE.program()
+                + "' for the systemd service, '"
+                + Installation.CLONE.program() + "' in a clone, or '"
+                + context.ownContainer()
+                        .map(_ -> context.style())
+                        .orElse(CommandStyle.DOCKER)
+                        .before("join") + "' for docker run.");
         session.endpoints().stream()
                 .skip(1)
                 .forEach(address -> terminal.print("This node is also reachable at " + address));

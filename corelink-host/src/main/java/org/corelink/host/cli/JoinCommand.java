@@ -15,6 +15,7 @@ import org.corelink.host.enrolment.JoinClient;
 import org.corelink.host.enrolment.JoinException;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.shared.text.CommandStyle;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,7 +91,7 @@ final class JoinCommand extends HostCommand {
                 + "'s CA. Browsers that already trust that CA can open this node by its IP address. For other"
                 + " browsers, or to use the node's short name, install the current CA certificate: corelink get-ca");
         terminal.print("Keys and certificates renew automatically from " + ca.host()
-                + (context.ownContainer().isPresent()
+                + (context.style().kind() != CommandStyle.Kind.USER
                         ? " while CoreLink is running on both nodes."
                         : " while 'corelink serve' or 'corelink agent' is running on both nodes."));
         return ExitCode.DONE;

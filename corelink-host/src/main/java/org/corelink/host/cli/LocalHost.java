@@ -29,6 +29,7 @@ import org.corelink.host.terminal.ConsoleClient;
 import org.corelink.host.terminal.HttpsConsoleClient;
 import org.corelink.node.exec.ProgramRunner;
 import org.corelink.node.linux.ProcFiles;
+import org.corelink.shared.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 
 /** The host of this process. */
@@ -40,7 +41,7 @@ public final class LocalHost extends HostProbe implements Host {
     /** The launcher sets this property. */
     @Override
     public String command() {
-        return System.getProperty("corelink.command", "corelink");
+        return ShellWord.of(System.getProperty("corelink.command", "corelink"));
     }
 
     /** NVIDIA's Container Toolkit looks at the same files. */

@@ -33,7 +33,7 @@ record OwnContainer(Path root) {
         return Files.exists(root.resolve("data/node"));
     }
 
-    private String engine() {
+    String engine() {
         return Files.exists(root.resolve("run/.containerenv")) ? "sudo podman" : "docker";
     }
 

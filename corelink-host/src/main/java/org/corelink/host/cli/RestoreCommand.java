@@ -93,9 +93,7 @@ final class RestoreCommand extends HostCommand {
         store.setOwners(host);
         store.dataFolder(host);
         terminal.print("Restored to " + folder + ". "
-                + (container.isPresent()
-                        ? "Now create the container with this volume."
-                        : "Now run 'corelink serve' or 'corelink start'."));
+                + (container.isPresent() ? "Now create the container with this volume." : nextStep(context)));
         terminal.print("Don't run it on the old machine as well. Two machines can't share one node identity.");
         return ExitCode.DONE;
     }
@@ -145,5 +143,13 @@ final class RestoreCommand extends HostCommand {
                 Files.move(part, target);
             }
         }
+    }
+
+    private static String nextStep(CommandContext context) {
+        DataFolder data = context.settings().data();
+        String option = data.origin() == DataFolder.Origin.OPTION ? " --data " + ShellWord.of(data.path()) : "";
+        return data.isOfService(context.host())
+                ? "Now run: sudo systemctl enable --now corelink"
+                : "Now run 'corelink serve" + option + "' or 'corelink start" + option + "'.";
     }
 }

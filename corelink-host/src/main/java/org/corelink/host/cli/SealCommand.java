@@ -9,14 +9,19 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.corelink.cluster.history.SeenNodes;
 import org.corelink.cluster.history.SeenNodes.SeenNode;
+import org.corelink.feature.terminal.SetupState;
 import org.corelink.gossip.Mode;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
+import org.corelink.host.certificates.GroupKeyStore;
 import org.corelink.host.certificates.GroupKeyStore.Sealing;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
+import org.corelink.host.terminal.LocalClient;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.server.gossip.GossipModes;
+import org.corelink.shared.JsonObject;
+import org.corelink.ui.terminal.LocalReply;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,6 +68,9 @@ final class SealCommand extends HostCommand {
         if (all) {
             return orderAll(context, store, names);
         }
+        if (!mayCreateKeys(context, store.groupKeys(names))) {
+            return ExitCode.FAILED;
+        }
         Sealing sealing = store.groupKeys(names).seal(mode);
         print(sealing, context);
         terminal.print(
@@ -75,6 +83,28 @@ final class SealCommand extends HostCommand {
                         "The keys are still there. To turn encryption back on, run: corelink encrypt --gossip mixed";
                 });
         return ExitCode.DONE;
+    }
+
+    /** Asks before new keys would start a second cluster. Scripts only get a warning, because earlier releases went on. */
+    static boolean mayCreateKeys(CommandContext context, GroupKeyStore keys)
+            throws StoreException, InterruptedException {
+        if (keys.load().isPresent()) {
+            return true;
+        }
+        Terminal terminal = context.terminal();
+        LocalReply reply = new LocalClient(
+                        context.host().application(), Optional.empty(), Optional.of(context.folder()), terminal)
+                .call(SetupState.COMMAND, List.of());
+        List<String> others = reply.output().startsWith("{")
+                ? SetupState.read(JsonObject.read(reply.output())).otherCluster()
+                : List.of();
+        if (others.isEmpty()) {
+            return true;
+        }
+        terminal.printError("This creates a second cluster, because " + others.getFirst()
+                + " is already in an encrypted one. To join that one instead, run 'corelink invite' on its CA"
+                + " node, and paste the command here.");
+        return !terminal.isInteractive() || terminal.confirm("Create a second cluster?");
     }
 
     private ExitCode orderAll(CommandContext context, CertificateStore store, HostNames names) throws StoreException {

@@ -191,7 +191,9 @@ final class ServeCommand extends HostCommand {
         if (isDemonstration) {
             return new ClusterCa.Unavailable(
                     "This server runs simulated nodes with temporary keys.",
-                    "To add real nodes, restart it without --simulate.",
+                    demo == Demo.NONE
+                            ? "To add real nodes, restart it without --simulate."
+                            : "For real nodes, see \"Set up a cluster\" in the manual.",
                     installation);
         }
         StoreCa.Setup setup =
@@ -204,10 +206,7 @@ final class ServeCommand extends HostCommand {
         return switch (Launch.detect(context.host().application().orElseThrow())) {
             case CONTAINER -> Installation.DOCKER;
             case SERVICE -> Installation.SERVICE;
-            case SERVE ->
-                context.host().command().equals(Installation.CLONE.program())
-                        ? Installation.CLONE
-                        : Installation.COMMAND;
+            case SERVE -> context.host().command().contains("/") ? Installation.CLONE : Installation.COMMAND;
         };
     }
 

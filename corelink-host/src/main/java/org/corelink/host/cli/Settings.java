@@ -70,7 +70,11 @@ final class Settings implements IDefaultValueProvider {
             "tail",
             "forwarded",
             "waiting-since",
-            "for-demo");
+            "for-demo",
+            "package",
+            "dry-run",
+            "new-cluster",
+            "everyone");
 
     private final List<Path> files;
     private final Map<String, Setting> settings;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.corelink.feature.terminal.ServerFacts.Launch;
 import org.corelink.gossip.Mode;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
@@ -194,7 +195,8 @@ final class StartCommand extends HostCommand {
                 names.name(),
                 container.port,
                 gpus(context),
-                console.settings());
+                console.settings(),
+                Launch.cloneCommand());
     }
 
     private GpuAccess gpus(CommandContext context) throws InterruptedException {

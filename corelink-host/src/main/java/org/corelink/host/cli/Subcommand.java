@@ -1,10 +1,12 @@
 package org.corelink.host.cli;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.corelink.feature.admin.users.RoleAction;
 import org.corelink.job.command.JobSyntax;
 import org.corelink.job.reservation.ReservationSyntax;
 import org.corelink.ui.table.TerminalSyntax;
@@ -18,6 +20,7 @@ import picocli.CommandLine.Model.OptionSpec;
  * {@code @Command(description)} and examples with {@code @Command(footer)}.
  */
 enum Subcommand {
+    SETUP("setup", Group.SERVER, "Install, upgrade and encrypt a cluster over SSH", SetupCommand::new),
     SERVE("serve", Group.SERVER, "Run CoreLink in the foreground until Ctrl-C", ServeCommand::new),
     DEMO("demo", Group.SERVER, "Try CoreLink in a pretend lab, without a GPU", DemoCommand::new),
     LOGIN("login", Group.SERVER, "Print a one-time sign-in link for the web UI", LoginCommand::new),
@@ -53,6 +56,7 @@ enum Subcommand {
 
     CHECK("check", Group.ADMIN, "Check this node's prerequisites and network", CheckCommand::new),
     CONFIG("config", Group.ADMIN, "Show the current settings and where they come from", ConfigCommand::new),
+    ROLE(RoleAction.SYNTAX, Group.ADMIN),
     DRAIN(ReservationSyntax.DRAIN, Group.ADMIN),
     UNDRAIN(ReservationSyntax.UNDRAIN, Group.ADMIN),
     MAY_RESTART("may-restart", Group.ADMIN, "Check whether it's safe to reboot this node", MayRestartCommand::new),
@@ -148,7 +152,19 @@ enum Subcommand {
 
     /** {@code --wait} is an option of {@code may-restart}. */
     boolean hasFlagForm() {
-        return this != WAIT && this != KILL && this != RERUN;
+        return this != WAIT && this != KILL && this != RERUN && this != ROLE && this != SETUP;
+    }
+
+    /** Whether its standard output has next steps, and no text of users. */
+    boolean printsAdvice() {
+        return group == Group.ENCRYPTION
+                || EnumSet.of(SERVE, START, STOP, RESTART, REGEN_CERT, RESTORE).contains(this);
+    }
+
+    /** Whether it can stop work, or replace data or keys. */
+    boolean isDestructive() {
+        return EnumSet.of(KILL, STOP, RESTART, EVICT, RESTORE, DRAIN, RELEASE, REGEN_CERT)
+                .contains(this);
     }
 
     Group group() {

@@ -37,49 +37,22 @@ final class UsageErrors {
         return option.map(unknown -> "Unknown option '" + unknown + "'." + suggestCommand(name(unknown), program))
                 .orElseGet(() -> "Missing command, such as status, nodes or serve."
                         + (arguments.size() == 1
-                                        && habit(name(arguments.getFirst())).isPresent()
+                                        && Habits.ofCommand(name(arguments.getFirst()))
+                                                .isPresent()
                                 ? suggestCommand(name(arguments.getFirst()), program)
                                 : ""));
     }
 
     private static String suggestCommand(String word, String program) {
         String typed = word.toLowerCase(Locale.ROOT);
-        return habit(typed)
-                .map(hint -> " " + hint.replace("'corelink ", "'" + program + " "))
-                .or(() -> nearest(typed, verbs()).map(verb -> " Did you mean '" + program + " " + verb + "'?"))
+        return Habits.ofCommand(typed)
+                .map(" "::concat)
+                .or(() -> nearest(typed, verbs())
+                        .filter(verb -> Subcommand.ofVerb(verb)
+                                .filter(Subcommand::isDestructive)
+                                .isEmpty())
+                        .map(verb -> " Did you mean '" + program + " " + verb + "'?"))
                 .orElse("");
-    }
-
-    /** Commands that people know from other tools. */
-    private static Optional<String> habit(String word) {
-        return Optional.ofNullable(
-                switch (word) {
-                    case "ls", "list", "gpus", "gpu", "hosts", "free", "sinfo", "smi", "gpustat", "search" ->
-                        "To list nodes and GPUs, run 'corelink nodes'.";
-                    case "ps", "job", "who", "users", "processes" -> "To see who's running what, run 'corelink jobs'.";
-                    case "queue", "squeue" ->
-                        "To queue for GPUs, use 'corelink run'. To see the queue, run 'corelink jobs'.";
-                    case "watch", "monitor", "htop", "nvtop", "nvitop" -> "For a live view, run 'corelink top'.";
-                    case "exec", "submit", "srun", "sbatch" -> "To run a command on free GPUs, use 'corelink run'.";
-                    case "alloc", "salloc", "book", "lock" -> "To reserve GPUs, use 'corelink reserve'.";
-                    case "unreserve", "unlock" -> "To release a reservation, use 'corelink release'.";
-                    case "scancel", "qdel", "bkill" -> "To kill or cancel a job, use 'corelink kill'.";
-                    case "log", "tail" -> "To read a job's output, use 'corelink logs'.";
-                    case "info", "alerts", "health" -> "For an overview with active alerts, run 'corelink status'.";
-                    case "up", "daemon", "server" ->
-                        "'corelink serve' runs CoreLink in the foreground, and 'corelink start' runs it in Docker.";
-                    case "down" -> "To stop the Docker container, run 'corelink stop'.";
-                    case "signin", "sign-in", "auth", "web", "ui", "open", "dashboard" ->
-                        "For a link to the web UI, run 'corelink login'.";
-                    case "doctor", "diagnose" -> "To check this node, run 'corelink check'.";
-                    case "settings" -> "To see the current settings, run 'corelink config'.";
-                    case "add" -> "To add a node to an encrypted cluster, run 'corelink invite'.";
-                    case "rm", "remove" -> "To remove a node from an encrypted cluster, use 'corelink evict'.";
-                    case "decrypt", "unseal" -> "To turn off encryption, run 'corelink encrypt --gossip unencrypted'.";
-                    case "reboot" -> "To check whether it's safe to reboot, run 'corelink may-restart'.";
-                    case "v" -> "Did you mean 'corelink version'?";
-                    default -> null;
-                });
     }
 
     private static List<String> verbs() {
@@ -141,6 +114,10 @@ final class UsageErrors {
 
     private static String unmatched(Subcommand command, CommandSpec spec, String word) {
         String option = "--" + name(word);
+        Optional<String> habit = Habits.ofArgument(command, word);
+        if (habit.isPresent()) {
+            return (word.startsWith("-") ? "Unknown option '" : "Unexpected argument '") + word + "'. " + habit.get();
+        }
         if (!word.startsWith("--") && spec.optionsMap().containsKey(option)) {
             return "'" + word + "' needs two dashes: " + option;
         }
@@ -158,6 +135,7 @@ final class UsageErrors {
                 .toList();
         return "Unknown option '" + word + "'."
                 + nearest(name(word), names)
+                        .filter(near -> !List.of("force", "merge").contains(near))
                         .map(near -> " Did you mean --" + near + "?")
                         .orElse("");
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.corelink.host.certificates.CertificateStore;
@@ -31,7 +32,21 @@ public record ContainerSpec(
         String hostName,
         int port,
         GpuAccess gpus,
-        ConsoleSettings settings) {
+        ConsoleSettings settings,
+        Optional<Path> cloneCommand) {
+    /** For a host that has {@code corelink} on its PATH, rather than in a clone. */
+    public ContainerSpec(
+            String image,
+            int uid,
+            Path certificates,
+            Path data,
+            String hostName,
+            int port,
+            GpuAccess gpus,
+            ConsoleSettings settings) {
+        this(image, uid, certificates, data, hostName, port, gpus, settings, Optional.empty());
+    }
+
     public static final String NAME = "corelink";
 
     /** Whose GPUs the console reads. */
@@ -155,6 +170,7 @@ public record ContainerSpec(
         Map<String, String> variables = new TreeMap<>(settings.toEnvironment());
         variables.put("CORELINK_HOSTNAME", hostName);
         variables.put("CORELINK_HOST_DATA", data.toString());
+        cloneCommand.ifPresent(command -> variables.put("CORELINK_COMMAND", command.toString()));
         variables.put("CORELINK_PORT", Integer.toString(port));
         variables.put("CORELINK_UID", Integer.toString(uid));
         variables.put("CORELINK_GID", Integer.toString(UNUSED_ID));

@@ -87,6 +87,11 @@ public final class StreamTerminal implements Terminal {
     }
 
     @Override
+    public boolean isInteractive() {
+        return answers != null;
+    }
+
+    @Override
     public boolean isColoured() {
         return answers != null && Ansi.AUTO.enabled();
     }

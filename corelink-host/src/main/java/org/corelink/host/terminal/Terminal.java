@@ -22,6 +22,11 @@ public interface Terminal {
 
     boolean isColoured();
 
+    /** Whether somebody can answer questions. */
+    default boolean isInteractive() {
+        return width().isPresent();
+    }
+
     /** What the server's tables need to know of it. */
     default ClientTerminal output() {
         return new ClientTerminal(width(), isColoured(), ZoneId.systemDefault().getRules());

@@ -344,7 +344,7 @@ class CommandLineInterfaceTest {
     @Test
     void getCaBeforeTheFirstStartSaysHowToMakeIt() {
         assertThat(run("--get-ca")).isEqualTo(ExitCode.FAILED);
-        assertThat(terminal.allProblems()).contains("'corelink serve' or 'corelink start'");
+        assertThat(terminal.allProblems()).contains("'./corelink serve' or './corelink start'");
         assertThat(home).isEmptyDirectory();
     }
 

@@ -142,7 +142,7 @@ class SealedClusterCommandsTest {
         Files.writeString(keys(), "half");
         assertThat(run("--seal")).isEqualTo(ExitCode.FAILED);
         assertThat(terminal.allProblems())
-                .contains(keys().toString(), "truncated or corrupt", "rejoin with 'corelink invite'");
+                .contains(keys().toString(), "truncated or corrupt", "rejoin with './corelink invite'");
         assertThat(keys()).hasContent("half");
     }
 

@@ -66,7 +66,8 @@ class DebianPackageIT {
     @Test
     @Order(1)
     void itInstalls() throws Exception {
-        assertThat(inside("dpkg", "--info", "/tmp/" + PACKAGE)).contains("Pre-Depends: libc6 (>= 2.", " Depends: libpam0g");
+        assertThat(inside("dpkg", "--info", "/tmp/" + PACKAGE))
+                .contains("Pre-Depends: libc6 (>= 2.", " Depends: libpam0g");
         assertThat(inside("sh", "-ec", "cd /tmp; " + COMMANDS.get(0)))
                 .doesNotContain("seconds longer")
                 .endsWith("\n0");

@@ -120,7 +120,9 @@ public class GetCorelinkIT {
         publish("1.00.1");
         program(folder.resolve("corelink-1.00.1/bin/corelink"), "echo 'GLIBC_2.99 not found' >&2; exit 1");
         pack("1.00.1");
-        assertThat(get("1.00.1")).contains("doesn't run on this node: GLIBC_2.99 not found").endsWith("\n1");
+        assertThat(get("1.00.1"))
+                .contains("doesn't run on this node: GLIBC_2.99 not found")
+                .endsWith("\n1");
         assertThat(corelink()).isEqualTo("1.00.0 rehearsed\n0");
         assertNothingIsLeftOver();
     }

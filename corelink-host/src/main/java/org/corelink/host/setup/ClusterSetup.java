@@ -1,0 +1,210 @@
+package org.corelink.host.setup;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.corelink.feature.terminal.SetupState;
+import org.corelink.gossip.Mode;
+import org.corelink.host.setup.NodeShell.Reply;
+import org.corelink.host.setup.SetupPlan.Action;
+import org.corelink.host.terminal.Terminal;
+import org.corelink.shared.Impure;
+import org.corelink.shared.JsonObject;
+import org.corelink.shared.text.ShellWord;
+
+/** Carries out a {@link SetupPlan} with the commands that an admin would type, so it adds no trust between nodes. */
+@Impure
+public final class ClusterSetup {
+    private static final int DPKG_LOCKED = 75;
+    private static final int UNREACHABLE = 4;
+    private static final int MAX_LOCK_ATTEMPTS = 120;
+    private static final Duration LOCK_PAUSE = Duration.ofSeconds(5);
+
+    private final SetupNodes nodes;
+    private final Terminal terminal;
+    private final boolean allowsSecondCluster;
+    private SetupPlan plan;
+
+    public ClusterSetup(
+            SetupNodes nodes,
+            Terminal terminal,
+            List<PackageFile> packages,
+            String command,
+            boolean allowsSecondCluster) {
+        this.nodes = nodes;
+        this.terminal = terminal;
+        this.allowsSecondCluster = allowsSecondCluster;
+        plan = new SetupPlan(List.of(), packages, command);
+    }
+
+    /** Checks all nodes and prints the plan, without changing anything. Returns whether there's something to do. */
+    public boolean printPlan() throws SetupException, InterruptedException {
+        survey();
+        if (plan.isNewCluster() && !allowsSecondCluster) {
+            NodeFacts first = plan.nodes().getFirst();
+            nodes.progress(nodes.shell(first), "Looking for an existing cluster...");
+            refuseSecondCluster(nodes.shell(first)
+                    .require(
+                            "Can't listen for other nodes. If there are none, add --new-cluster.",
+                            "listen",
+                            first.get("gossip-port"))
+                    .lines());
+        }
+        int width = plan.nodes().stream()
+                .mapToInt(node -> hardware(node).length())
+                .max()
+                .orElseThrow();
+        for (NodeFacts node : plan.nodes()) {
+            terminal.print(nodes.row(
+                    node.target(),
+                    hardware(node) + " ".repeat(width - hardware(node).length() + 3) + plan.describe(node)));
+        }
+        return !plan.isFinished();
+    }
+
+    private static String hardware(NodeFacts node) {
+        return node.get("system")
+                + node.state()
+                        .flatMap(SetupState::gpus)
+                        .or(() -> node.number("gpus"))
+                        .map(count -> ", " + ClusterCheck.gpus(count))
+                        .orElse("");
+    }
+
+    private void survey() throws SetupException, InterruptedException {
+        String[] request = Stream.concat(
+                        Stream.of("facts", PackageFile.MIN_VERSION),
+                        plan.packages().stream().map(file -> file.architecture() + "=" + file.version()))
+                .toArray(String[]::new);
+        List<NodeFacts> facts = nodes.onAll(shell -> NodeFacts.parse(
+                shell.target(),
+                shell.require("Can't set up this node.", request).lines(),
+                Instant.now()));
+        plan = new SetupPlan(facts, plan.packages(), plan.command());
+        SetupException.requireNone(
+                plan.problems((node, command) -> nodes.shell(node).commandLine(command)));
+        if (plan.isNewCluster() && !allowsSecondCluster) {
+            refuseSecondCluster(facts.stream()
+                    .flatMap(node -> node.state().stream())
+                    .flatMap(state -> state.otherCluster().stream())
+                    .toList());
+        }
+    }
+
+    private void refuseSecondCluster(List<String> senders) throws SetupException {
+        // A demo on one of the nodes also encrypts its traffic.
+        Optional<String> other = senders.stream()
+                .filter(address -> !address.startsWith("127.")
+                        && plan.nodes().stream()
+                                .noneMatch(node -> node.addresses().contains(address)))
+                .findFirst();
+        if (other.isPresent()) {
+            throw new SetupException("This network already has an encrypted cluster, with a node at " + other.get()
+                    + ". If you want a separate one, add --new-cluster.\nTo join that cluster, name its node too: "
+                    + plan.command() + " "
+                    + ShellWord.of(other.get()));
+        }
+    }
+
+    /** Returns false if unencrypted traffic stays on, because nodes that weren't named need it. */
+    public boolean apply() throws SetupException, InterruptedException {
+        if (plan.nodes().stream().anyMatch(node -> SetupPlan.action(node) != Action.NONE)) {
+            // A node that an earlier upgrade has left down comes first, so that the next one isn't lost too.
+            nodes.change(
+                    plan.nodes().stream()
+                            .filter(node -> SetupPlan.action(node) != Action.UPGRADE)
+                            .toList(),
+                    this::bringUp);
+            for (NodeFacts node : plan.nodes().stream()
+                    .filter(each -> SetupPlan.action(each) == Action.UPGRADE)
+                    .sorted(Comparator.comparing(NodeFacts::isActive))
+                    .toList()) {
+                bringUp(node);
+            }
+            survey();
+        }
+        shareKeys();
+        return new ClusterCheck(nodes, plan, terminal).finish();
+    }
+
+    private void bringUp(NodeFacts node) throws SetupException, InterruptedException {
+        NodeShell shell = nodes.shell(node);
+        Action action = SetupPlan.action(node);
+        if (action.needsPackage()) {
+            install(shell, plan.packageFor(node).orElseThrow());
+        }
+        if (action != Action.NONE) {
+            nodes.progress(shell, "Starting...");
+            shell.require(
+                    "The service didn't start. For its whole log, run: "
+                            + shell.commandLine("sudo journalctl -u corelink -e"),
+                    "start_service",
+                    // An upgrade has already restarted a running service.
+                    action == Action.RESTART || !node.isActive() ? "restart" : "start");
+        }
+    }
+
+    private void install(NodeShell shell, PackageFile file) throws SetupException, InterruptedException {
+        nodes.progress(shell, "Copying the package...");
+        shell.upload(file.path());
+        nodes.progress(shell, "Installing...");
+        Reply reply = shell.call("install_package");
+        if (reply.hasCode(DPKG_LOCKED)) {
+            nodes.progress(shell, "Waiting up to 10 minutes for another installation, such as an automatic update...");
+        }
+        for (int attempt = 0; reply.hasCode(DPKG_LOCKED) && attempt < MAX_LOCK_ATTEMPTS; attempt++) {
+            Thread.sleep(LOCK_PAUSE);
+            reply = shell.call("install_package");
+        }
+        if (!reply.hasCode(0)) {
+            throw shell.failure("The installation failed.", reply);
+        }
+        reply.lines().forEach(line -> nodes.progress(shell, line));
+    }
+
+    private void shareKeys() throws SetupException, InterruptedException {
+        List<NodeFacts> joiners = plan.joiners();
+        for (NodeFacts node : plan.nodes()) {
+            if (!joiners.contains(node)
+                    && node.state().filter(state -> state.mode() == Mode.OPEN).isPresent()) {
+                nodes.progress(nodes.shell(node), "Turning on encryption...");
+                nodes.shell(node).require("Can't turn on encryption.", "corelink", "encrypt", "--gossip", "mixed");
+            }
+        }
+        if (!joiners.isEmpty()) {
+            NodeShell ca = nodes.shell(plan.caNode().orElseThrow());
+            nodes.progress(ca, "Inviting...");
+            JsonObject invitation = ca.require(
+                            "Can't invite the other nodes.", "invite", Integer.toString(joiners.size()))
+                    .json()
+                    .orElseThrow();
+            try {
+                nodes.change(joiners, node -> join(nodes.shell(node), invitation));
+            } catch (SetupException e) {
+                ca.call("check_firewall").lines().forEach(line -> nodes.progress(ca, line));
+                throw e;
+            }
+        }
+    }
+
+    /** Only one of the CA node's addresses may be on this node's network. */
+    private void join(NodeShell shell, JsonObject invitation) throws SetupException, InterruptedException {
+        nodes.progress(shell, "Joining...");
+        List<String> addresses = invitation.list("addresses", String.class);
+        for (String address : addresses) {
+            Reply reply = shell.call(
+                    "join_cluster", address, invitation.requiredText("caHash"), invitation.requiredText("token"));
+            if (reply.hasCode(0)) {
+                return;
+            }
+            if (!reply.hasCode(UNREACHABLE)) {
+                throw shell.failure("Can't join the cluster.", reply);
+            }
+        }
+        throw new SetupException(shell.target() + ": Can't reach the CA node at " + String.join(" or ", addresses)
+                + ". Allow that TCP port in its firewall, and 47103 for renewals.");
+    }
+}

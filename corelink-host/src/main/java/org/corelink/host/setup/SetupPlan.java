@@ -1,0 +1,271 @@
+package org.corelink.host.setup;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.corelink.feature.terminal.SetupState;
+import org.corelink.gossip.Mode;
+import org.corelink.shared.text.ShellWord;
+
+/**
+ * Decides what setup does on each node, and why it must not begin. It only depends on what the nodes look like now, so a second run continues
+ * an interrupted one.
+ *
+ * @param command the admin's command line, to which advice appends
+ */
+record SetupPlan(List<NodeFacts> nodes, List<PackageFile> packages, String command) {
+    /** For the package, its files beside the former ones, and the startup cache. */
+    private static final long MIN_FREE_MIB = 500;
+
+    /** From the median. Joining tolerates five minutes between two nodes. */
+    private static final long MAX_CLOCK_SECONDS = 150;
+
+    enum Action {
+        INSTALL,
+        UPGRADE,
+        REINSTALL,
+        RESTART,
+        START,
+        NONE;
+
+        boolean needsPackage() {
+            return this == INSTALL || this == UPGRADE || this == REINSTALL;
+        }
+    }
+
+    static Action action(NodeFacts node) {
+        if (!node.has("version")) {
+            return Action.INSTALL;
+        }
+        if (node.has("older") || node.has("outdated")) {
+            return Action.UPGRADE;
+        }
+        if (node.has("damaged")) {
+            return Action.REINSTALL;
+        }
+        if (node.isActive() && node.state().isEmpty()) {
+            return Action.RESTART;
+        }
+        return node.isActive() && node.get("UnitFileState").equals("enabled") ? Action.NONE : Action.START;
+    }
+
+    Optional<PackageFile> packageFor(NodeFacts node) {
+        return packages.stream()
+                .filter(file -> file.architecture().equals(node.get("architecture")))
+                .findFirst();
+    }
+
+    boolean isNewCluster() {
+        return nodes.stream().noneMatch(node -> node.has("cluster") || node.has("issuer"));
+    }
+
+    /** In a new cluster, it's the first node. Empty if the CA node wasn't named. */
+    Optional<NodeFacts> caNode() {
+        return nodes.stream()
+                .filter(node -> isNewCluster() || (node.isMember() && !node.has("issuer")))
+                .findFirst();
+    }
+
+    List<NodeFacts> joiners() {
+        Optional<NodeFacts> ca = caNode();
+        return nodes.stream()
+                .filter(node -> !node.isMember() && !ca.equals(Optional.of(node)))
+                .toList();
+    }
+
+    boolean isFinished() {
+        return nodes.stream().allMatch(node -> action(node) == Action.NONE && node.isEncrypted());
+    }
+
+    String describe(NodeFacts node) {
+        String version = packageFor(node).map(PackageFile::version).orElse("");
+        List<String> steps = new ArrayList<>();
+        switch (action(node)) {
+            case INSTALL -> steps.add("install " + version);
+            case UPGRADE -> steps.add("upgrade from " + node.get("version") + " to " + version);
+            case REINSTALL -> steps.add("repair the installation");
+            case RESTART -> steps.add("restart the service");
+            case START -> steps.add("enable and start the service");
+            case NONE -> {}
+        }
+        if (!node.isMember()) {
+            steps.add(caNode().equals(Optional.of(node)) ? "create the cluster's CA" : "join");
+        } else if (node.state().isPresent() && !node.isEncrypted()) {
+            steps.add("turn off unencrypted traffic");
+        }
+        return (steps.isEmpty()
+                        ? "nothing to do"
+                        : String.join(steps.getFirst().contains(" and ") ? ", and " : " and ", steps))
+                + (node.has("newer") ? " (it keeps its newer version " + node.get("version") + ")" : "");
+    }
+
+    /** {@code onNode} turns a command for a node into one that the admin can paste. */
+    List<String> problems(BiFunction<NodeFacts, String, String> onNode) {
+        List<String> problems = new ArrayList<>();
+        for (NodeFacts node : nodes) {
+            UnaryOperator<String> there = line -> onNode.apply(node, line);
+            Stream.of(
+                            packageProblem(node, there),
+                            serviceProblem(node, there),
+                            settingsProblem(node),
+                            nameProblem(node),
+                            clockProblem(node, there))
+                    .flatMap(Optional::stream)
+                    .forEach(problem -> problems.add(node.target() + ": " + problem));
+        }
+        clusterProblem(onNode).ifPresent(problems::add);
+        return problems;
+    }
+
+    private Optional<String> packageProblem(NodeFacts node, UnaryOperator<String> there) {
+        Optional<PackageFile> file = packageFor(node);
+        if (!action(node).needsPackage()) {
+            return Optional.empty();
+        }
+        if (file.isEmpty()) {
+            return Optional.of("It needs a package for " + node.get("architecture")
+                    + ". Add one with --package FILE, from a release or"
+                    + " from ./corelink package on such a machine.");
+        }
+        if (node.has("newer")) {
+            return Optional.of("Its version " + node.get("version")
+                    + " is damaged, and setup never downgrades. Use a package that is at least as new.");
+        }
+        if (node.get("wish").equals("hold")) {
+            return Optional.of("Its package is on hold. To allow the change, run: "
+                    + there.apply("sudo apt-mark unhold corelink"));
+        }
+        if (node.number("glibc").filter(glibc -> glibc < file.get().glibc()).isPresent()) {
+            return Optional.of("It has glibc 2." + node.get("glibc") + ", but the package needs 2."
+                    + file.get().glibc()
+                    + ". Build the package on the node with the oldest system, or use that of a release.");
+        }
+        return node.number("free").filter(free -> free >= MIN_FREE_MIB).isPresent()
+                ? Optional.empty()
+                : Optional.of(
+                        "It needs " + MIN_FREE_MIB + " MiB of free space in /opt and /var. To see what it has, run: "
+                                + there.apply("df -h /opt /var/cache /var/lib"));
+    }
+
+    private static Optional<String> serviceProblem(NodeFacts node, UnaryOperator<String> there) {
+        if (node.get("UnitFileState").startsWith("masked")) {
+            return Optional.of(
+                    "Its service is masked. To allow it, run: " + there.apply("sudo systemctl unmask corelink"));
+        }
+        if (node.has("UnitFileState") && !node.has("version")) {
+            return Optional.of(
+                    "Its service isn't from the package. Stop it and remove its unit file, or leave this node out.");
+        }
+        if (node.isActive()) {
+            return Optional.empty();
+        }
+        if (node.has("server")) {
+            return Optional.of(
+                    "CoreLink already runs there, in a terminal or a container. Stop it first. To find its process,"
+                            + " run: "
+                            + there.apply("sudo ss -ltnp sport 27104"));
+        }
+        if (node.has("busy-port")) {
+            return Optional.of("Another program uses TCP port " + node.get("busy-port") + ". Stop it, or "
+                    + (node.get("busy-port").equals("443")
+                            ? "choose another port: " + there.apply(addSetting("port=8443"))
+                            : "change the port in /etc/corelink.conf."));
+        }
+        return node.number("busy-gossip-port")
+                .map(port -> "Another program uses UDP port " + port
+                        + ". Stop it, or set gossip-port in /etc/corelink.conf on all nodes.");
+    }
+
+    /** The file's last line may lack its line feed. */
+    static String addSetting(String line) {
+        return "printf \"\\n" + line + "\\n\" | sudo tee -a /etc/corelink.conf";
+    }
+
+    private Optional<String> settingsProblem(NodeFacts node) {
+        NodeFacts reference = caNode().orElse(nodes.getFirst());
+        boolean isModeInTheWay = node.has("gossip")
+                && !(node.isMember() && Mode.named(node.get("gossip")).equals(Optional.of(Mode.SEALED)));
+        if (isModeInTheWay || node.has("gossip-keys")) {
+            return Optional.of("Its /etc/corelink.conf sets " + (isModeInTheWay ? "gossip" : "gossip-keys")
+                    + ", so setup can't turn on encryption. Remove that line, and restart the service if it's"
+                    + " running.");
+        }
+        return node.get("gossip-port").equals(reference.get("gossip-port"))
+                ? Optional.empty()
+                : Optional.of(
+                        "It uses gossip-port " + node.get("gossip-port") + ", but " + reference.target() + " uses "
+                                + reference.get("gossip-port") + ". Set the same in /etc/corelink.conf on all nodes.");
+    }
+
+    private Optional<String> nameProblem(NodeFacts node) {
+        Stream<String> named = nodes.stream()
+                .takeWhile(other -> !other.equals(node))
+                .filter(other -> node.isNamed(other.name()))
+                .map(NodeFacts::target);
+        Stream<String> online = caNode().flatMap(NodeFacts::state).stream()
+                .flatMap(state -> state.peers().stream())
+                .filter(peer -> !node.isMember()
+                        && node.isNamed(peer.name())
+                        && !node.addresses().contains(peer.address()))
+                .map(SetupState.Peer::address);
+        return Stream.concat(named, online)
+                .findFirst()
+                .map(other -> "It has the same hostname as " + other + ": " + node.name()
+                        + ". If that is the same machine, name it once. Otherwise, rename one with hostnamectl.");
+    }
+
+    private Optional<String> clockProblem(NodeFacts node, UnaryOperator<String> there) {
+        // This machine's clock settles a tie.
+        long[] offsets = LongStream.concat(
+                        nodes.stream().mapToLong(NodeFacts::clockOffset),
+                        LongStream.of(0).limit(1 - nodes.size() % 2))
+                .sorted()
+                .toArray();
+        long error = Math.abs(node.clockOffset() - offsets[offsets.length / 2]);
+        return error <= MAX_CLOCK_SECONDS || joiners().isEmpty()
+                ? Optional.empty()
+                : Optional.of("Its clock differs from the others by " + error
+                        + " seconds, so certificates could be refused. To set it, run: "
+                        + there.apply("sudo timedatectl set-ntp true"));
+    }
+
+    private Optional<String> clusterProblem(BiFunction<NodeFacts, String, String> onNode) {
+        Collection<String> clusters = nodes.stream()
+                .filter(node -> node.has("cluster"))
+                .collect(Collectors.groupingBy(
+                        node -> node.get("cluster"),
+                        LinkedHashMap::new,
+                        Collectors.mapping(NodeFacts::target, Collectors.joining(", "))))
+                .values();
+        if (clusters.size() > 1) {
+            return Optional.of("These nodes are in separate encrypted clusters: " + String.join("; ", clusters)
+                    + ". To merge them, paste an invitation's command with --merge on each node that should move. To"
+                    + " get one, run: "
+                    + onNode.apply(caNode().orElse(nodes.getFirst()), "sudo corelink invite"));
+        }
+        if (caNode().isPresent()
+                || nodes.stream()
+                        .allMatch(node -> node.isMember()
+                                && (node.isEncrypted() || node.state().isEmpty()))) {
+            return Optional.empty();
+        }
+        Optional<String> issuer = nodes.stream()
+                .filter(node -> node.has("issuer"))
+                .map(node -> node.get("issuer"))
+                .findFirst();
+        if (issuer.isPresent() && nodes.stream().anyMatch(node -> node.isNamed(issuer.get()))) {
+            return Optional.of(issuer.get()
+                    + " was the cluster's CA node, but its keys are gone, and setup never replaces a CA. Restore its"
+                    + " backup first, as the manual describes under Backup and restore.");
+        }
+        return Optional.of("Only the cluster's CA node can add nodes and finish encryption. Name it too"
+                + issuer.map(name -> ": " + command + " " + ShellWord.of(name)).orElse("."));
+    }
+}

@@ -1,0 +1,122 @@
+package org.corelink.host.real;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.real.RealHost.PASSWORD;
+import static org.corelink.host.real.RealHost.await;
+import static org.corelink.host.real.SetupLab.SETUP;
+import static org.corelink.host.real.SetupLab.after;
+import static org.corelink.host.real.SetupLab.expect;
+import static org.corelink.host.real.SetupLab.type;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.corelink.testing.Prerequisites;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Setup is interrupted at each step, and meets what is in its way in a lab. */
+@RealPrograms("systemd")
+@Prerequisites({"bullseye", "forky"})
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class SetupFaultsIT {
+    private static SetupLab lab;
+
+    @BeforeAll
+    static void boot(@TempDir Path directory) throws IOException {
+        lab = new SetupLab(directory);
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        lab.close();
+    }
+
+    @Test
+    @Order(1)
+    void adviceOnABusyPortWorks() throws IOException {
+        lab.ws2.startService("web", "python3 -m http.server 443");
+        await(() -> lab.ws2.run(": </dev/tcp/127.0.0.1/443"));
+        lab.ws2.write("/etc/corelink.conf", "# without a line feed");
+        expect(0, type(lab.ws1, after("choose another port:", expect(3, type(lab.ws1, SETUP + "ws1 ws2 ws3")))));
+    }
+
+    @Test
+    @Order(2)
+    void sameCommandContinuesAfterEachInterruption() throws IOException {
+        String command = SETUP + "--new-cluster ws1 ws2 ws3";
+        for (String step : List.of(
+                "ws2  Checking",
+                "Continue?",
+                "Copying",
+                "Installing",
+                "Starting",
+                "Turning on",
+                "Inviting",
+                "Joining",
+                "Turning off")) {
+            assertThat(expect(130, type(lab.ws1, command, step, PASSWORD))).contains(step);
+        }
+        expect(0, type(lab.ws1, command));
+        lab.assertOneEncryptedCluster();
+    }
+
+    @Test
+    @Order(3)
+    void newNodeJoinsInsteadOfStartingASecondCluster() throws IOException {
+        String ca = lab.ws1.run("sha256sum /var/lib/corelink/ca/ca.key");
+        String installed =
+                lab.ws3.run("dpkg --purge corelink; rm -r /var/lib/corelink; dpkg --install /var/cache/corelink.deb");
+        String refusal = expect(3, type(lab.ws3, after("after it, run:", installed)));
+        expect(0, type(lab.ws3, after("name its node too:", refusal)));
+        await(() -> lab.assertOneEncryptedCluster());
+        assertThat(lab.ws1.run("sha256sum /var/lib/corelink/ca/ca.key")).isEqualTo(ca);
+    }
+
+    @Test
+    @Order(4)
+    void damageIsRepairedAfterAnotherInstallationAndALostConnection() throws IOException {
+        lab.ws2.run("rm /opt/corelink/lib/run");
+        lab.ws2.startService(
+                "update",
+                "python3 -c 'import fcntl, time; f = open(\"/var/lib/dpkg/lock-frontend\", \"w\"); fcntl.lockf(f,"
+                        + " fcntl.LOCK_EX); time.sleep(600)'");
+        String command = "corelink setup --yes root@ws2";
+        String lost = expect(
+                1,
+                lab.ws1.tryAs(
+                        "admin",
+                        command
+                                + " &>out & until grep -qs 'Waiting up' out; do kill -0 $!; sleep 0.2; done; pkill -P"
+                                + " $! ssh; trap 'cat out' EXIT; wait $!"));
+        assertThat(lost).contains("The connection was lost", "run the same command again");
+        lab.ws2.run("systemctl stop update");
+        assertThat(lab.ws1.runAs("admin", command))
+                .contains("repair the installation", ":8443")
+                .doesNotContain("/login#");
+        lab.ws2.runAs("anna", "corelink run true");
+    }
+
+    @Test
+    @Order(5)
+    void joinLineWorksAsPastedAndNothingAdvisesASecondCluster() throws IOException {
+        lab.ws3.run("systemctl stop corelink; rm -r /var/lib/corelink; systemctl start corelink");
+        await(() -> assertThat(lab.ws3.runAs("admin", "corelink status"))
+                .contains("Encryption is already on", "run sudo corelink invite")
+                .doesNotContain("To encrypt"));
+        assertThat(type(lab.ws3, "sudo corelink encrypt", "Create a second cluster?", PASSWORD)
+                        .exitCode())
+                .isNotZero();
+        assertThat(type(lab.ws1, "sudo corelink invite", "Waiting", PASSWORD).output())
+                .contains("| sudo corelink --join");
+        lab.ws1.startService("invitation", "sh -c 'corelink invite >/root/invitation'");
+        await(() -> lab.ws1.run("grep Waiting invitation"));
+        expect(0, type(lab.ws3, after("Run this on the new node:", lab.ws1.run("cat invitation"))));
+        await(() -> lab.assertOneEncryptedCluster());
+    }
+}
