@@ -20,7 +20,8 @@ public final class TerminalLog extends Formatter {
     /** The log manager creates this class to get its configuration. */
     public static final class Setup {
         public Setup() throws IOException {
-            String properties = "handlers=java.util.logging.ConsoleHandler\n"
+            // JLine warns about features that CoreLink doesn't use, such as openpty. What stops it is an exception.
+            String properties = "org.jline.level=SEVERE\nhandlers=java.util.logging.ConsoleHandler\n"
                     + "java.util.logging.ConsoleHandler.formatter=" + TerminalLog.class.getName();
             LogManager.getLogManager()
                     .readConfiguration(new ByteArrayInputStream(properties.getBytes(StandardCharsets.US_ASCII)));

@@ -49,6 +49,8 @@ class RenewalIT {
         serve(port);
         try (OpenConnection open = connect(port)) {
             X509Certificate before = open.certificate();
+            // The server closes a connection that has sent no request for ten seconds.
+            assertThat(open.status()).isEqualTo("HTTP/1.1 200 ");
             Process renewal = started(AssembledImage.command("--regen-cert"));
             var _ = renewal.inputReader().lines().toList();
             assertThat(renewal.waitFor()).isZero();

@@ -376,6 +376,11 @@ public final class CertificateStore {
         return folder.nodes().resolve(hosts.of(host));
     }
 
+    /** Whether the directory has nodes, but not this one, as in a home that several machines share. */
+    public boolean hasOnlyOtherNodes(HostNames host) throws StoreException {
+        return exists(folder.resolve(HostFolders.FILE)) && !exists(nodePath(host));
+    }
+
     private static boolean exists(Path path) {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }

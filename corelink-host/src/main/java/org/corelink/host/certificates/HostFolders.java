@@ -28,7 +28,7 @@ import org.corelink.shared.text.ShellWord;
 @Impure
 final class HostFolders {
     private static final System.Logger LOG = System.getLogger(HostFolders.class.getName());
-    private static final String FILE = "hosts";
+    static final String FILE = "hosts";
 
     private static final Set<String> LOCAL =
             Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "bcachefs", "jfs", "tmpfs", "overlay");

@@ -60,6 +60,11 @@ final class BackupCommand extends HostCommand {
             return ExitCode.FAILED;
         }
         terminal.print("Saved to " + file + ". It contains secret keys, so keep it private.");
+        if (DataFolder.isServiceInUse(context.host())
+                && context.settings().data().origin() == DataFolder.Origin.DEFAULT) {
+            terminal.printError("This is a backup of " + folder
+                    + ", not of the service. For that, use sudo and add --data /var/lib/corelink.");
+        }
         if (container.isPresent()) {
             printStepsForHost(container.get(), terminal);
         } else {

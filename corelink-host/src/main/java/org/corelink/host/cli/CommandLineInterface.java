@@ -161,7 +161,10 @@ public final class CommandLineInterface {
                 context.terminal()
                         .printError(
                                 "This command only manages the Docker container. To run CoreLink without Docker, use"
-                                        + " 'corelink serve' or the systemd service.");
+                                        + " 'corelink serve' or the systemd service."
+                                        + (subcommand == Subcommand.STOP
+                                                ? " To stop serve, press Ctrl-C in its terminal."
+                                                : ""));
             }
             return ExitCode.FAILED;
         } catch (StoreException | StartException e) {

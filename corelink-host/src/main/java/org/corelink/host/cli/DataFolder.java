@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.machine.HostFacts.InvokingUser;
 import org.corelink.shared.files.SettingsFile.SettingsException;
 import org.corelink.shared.text.ShellWord;
@@ -53,7 +54,7 @@ record DataFolder(Path path, Origin origin, String source) {
         return path.equals(root(host).resolve("var/lib/corelink"));
     }
 
-    /** The service's directory if the service is enabled or running, unless the user has a directory that the service hasn't taken over. */
+    /** The service's directory if the service is enabled or running, unless the user has a directory for this node that the service hasn't taken over. */
     static Optional<DataFolder> ofService(Host host) throws IOException {
         Path root = root(host);
         if (!isServiceInUse(host)) {
@@ -66,8 +67,18 @@ record DataFolder(Path path, Origin origin, String source) {
                 Files.isSymbolicLink(source) && Files.readSymbolicLink(source).equals(own);
         return wasTakenOver
                         || Stream.of("nodes", "ca", "corelink.conf").noneMatch(name -> Files.exists(own.resolve(name)))
+                        || isOfOtherNodes(own, host)
                 ? Optional.of(new DataFolder(root.resolve("var/lib/corelink"), Origin.SERVICE, ""))
                 : Optional.empty();
+    }
+
+    private static boolean isOfOtherNodes(Path directory, Host host) throws IOException {
+        try {
+            return host.store(directory).hasOnlyOtherNodes(host.localNames(new GlobalOptions()));
+        } catch (StoreException e) {
+            // The command reports this when it opens the directory.
+            return false;
+        }
     }
 
     /** Without this check, another user's directory would look empty. */

@@ -12,7 +12,7 @@ final class Habits {
     static Optional<String> ofCommand(String word) {
         return Optional.ofNullable(
                 switch (word) {
-                    case "ls", "list", "gpus", "gpu", "hosts", "free", "sinfo", "smi", "gpustat", "search" ->
+                    case "ls", "list", "node", "gpus", "gpu", "hosts", "free", "sinfo", "smi", "gpustat", "search" ->
                         "To list nodes and GPUs, run 'corelink nodes'.";
                     case "ps", "job", "who", "users", "processes" -> "To see who's running what, run 'corelink jobs'.";
                     case "queue", "squeue" ->
@@ -72,6 +72,7 @@ final class Habits {
         return switch (command) {
             case LOGS ->
                 Optional.of("For the last lines, use --tail N.").filter(_ -> option.matches("-l|--lines|-[0-9]++"));
+            case NODES -> Optional.of("For a row per node, use --by node.").filter(_ -> option.equals("-N"));
             case RUN -> ofRunOption(option);
             case JOBS, KILL, WAIT, RERUN -> ofSearchOption(option);
             default -> Optional.empty();

@@ -155,7 +155,7 @@ final class InviteCommand extends HostCommand {
         String program = (terminal.isInteractive() ? context.style().withoutPath() : CommandStyle.PLAIN).before("join");
         terminal.print("  " + session.command(program));
         terminal.print("");
-        terminal.print("The part before --join depends on the new node: '" + Installation.SERVICE.program()
+        terminal.print("The program after the | depends on the new node: '" + Installation.SERVICE.program()
                 + "' for the systemd service, '"
                 + Installation.CLONE.program() + "' in a clone, or '"
                 + context.ownContainer()

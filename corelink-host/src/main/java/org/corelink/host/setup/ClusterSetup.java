@@ -66,7 +66,8 @@ public final class ClusterSetup {
     }
 
     private static String hardware(NodeFacts node) {
-        return node.get("system")
+        return (node.isNamed(node.target().replaceFirst("^[^@]*+@", "")) ? "" : node.name() + ", ")
+                + node.get("system")
                 + node.state()
                         .flatMap(SetupState::gpus)
                         .or(() -> node.number("gpus"))
@@ -127,6 +128,11 @@ public final class ClusterSetup {
             survey();
         }
         shareKeys();
+        if (!plan.isNewCluster()) {
+            plan.joiners()
+                    .forEach(node -> nodes.progress(
+                            nodes.shell(node), "Joined. Roles apply per node, so repeat any that you have assigned."));
+        }
         return new ClusterCheck(nodes, plan, terminal).finish();
     }
 

@@ -42,8 +42,7 @@ final class NodeShell implements AutoCloseable {
 
     private static final String READY = "ready";
     private static final Pattern MARKER = Pattern.compile("corelink-(ready|question|confirm|none|done [0-9]{1,3})");
-    private static final Pattern NOT_ALLOWED =
-            Pattern.compile("sudoers|not allowed|may not|afraid|not found|must have a tty");
+    private static final Pattern NOT_ALLOWED = Pattern.compile("sudoers|not allowed|may not|afraid|not found");
     private static final Duration LOGIN_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration STEP_TIMEOUT = Duration.ofMinutes(20);
     private static final int MAX_ATTEMPTS = 4;
@@ -143,6 +142,12 @@ final class NodeShell implements AutoCloseable {
         String password = "";
         Reply reply = call("try_sudo");
         for (int attempt = 0; !reply.hasCode(0); attempt++) {
+            if (reply.quote().contains("must have a tty")) {
+                throw new SetupException(target
+                        + ": sudo has the setting requiretty. Log in as root, or add the line \"Defaults:USER"
+                        + " !requiretty\" for your account with: "
+                        + commandLine("sudo visudo -f /etc/sudoers.d/zz-corelink"));
+            }
             if (attempt == MAX_ATTEMPTS || NOT_ALLOWED.matcher(reply.quote()).find()) {
                 throw failure(
                         "Can't use sudo. Check the password, or name an account that has sudo as USER@HOST.",

@@ -119,4 +119,42 @@ class SetupFaultsIT {
         expect(0, type(lab.ws3, after("Run this on the new node:", lab.ws1.run("cat invitation"))));
         await(() -> lab.assertOneEncryptedCluster());
     }
+
+    @Test
+    @Order(6)
+    void requirettyIsNamed() throws IOException {
+        lab.ws2.write("/etc/sudoers.d/tty", "Defaults requiretty\n");
+        assertThat(expect(3, type(lab.ws1, "corelink setup ws2")))
+                .contains("Defaults:USER !requiretty", "/etc/sudoers.d/zz-corelink");
+        lab.ws2.write("/etc/sudoers.d/zz-corelink", "Defaults:admin !requiretty\n");
+        expect(0, type(lab.ws1, "corelink setup ws2"));
+    }
+
+    @Test
+    @Order(7)
+    void anotherNodesDirectoryInASharedHomeDoesNotHideTheService() throws IOException {
+        lab.ws1.runAs("admin", "corelink regen-cert --data ~/.corelink");
+        String backup = "sudo corelink backup /tmp/backup && sudo tar -tf /tmp/backup";
+        assertThat(expect(0, type(lab.ws2, backup + " && corelink login")))
+                .contains("nodes/ws2/gossip-keys")
+                .doesNotContain("corelink: ");
+        assertThat(expect(0, type(lab.ws1, backup))).contains("not of the service");
+    }
+
+    @Test
+    @Order(8)
+    void printedPeersConnectANodeWithoutMulticast() throws IOException {
+        lab.ws1.run("iptables -A INPUT -d 224.0.0.0/4 -j DROP; iptables -A OUTPUT -d 224.0.0.0/4 -j DROP");
+        lab.ws3.run("systemctl stop corelink");
+        for (RealHost host : List.of(lab.ws1, lab.ws2)) {
+            host.run("systemctl stop corelink; rm -r /var/lib/corelink");
+        }
+        String command = "corelink setup --new-cluster ws1 ws2";
+        String output = expect(1, type(lab.ws1, command));
+        assertThat(output).contains("ws1: It gets no encrypted traffic from ws2", "UDP ports 47100 and 47101");
+        for (String line : output.lines().filter(each -> each.contains("peer=")).toList()) {
+            expect(0, type(lab.ws1, line));
+        }
+        assertThat(expect(0, type(lab.ws1, command))).contains("2 nodes are online and encrypted");
+    }
 }

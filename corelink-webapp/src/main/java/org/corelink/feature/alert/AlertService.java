@@ -64,6 +64,7 @@ import org.corelink.shared.SleepMeter;
 import org.corelink.shared.TaskThread;
 import org.corelink.shared.files.FolderWatch;
 import org.corelink.shared.files.SettingsFile.SettingsException;
+import org.corelink.shared.text.CommandStyle;
 import org.corelink.shared.tls.SiteCertificate.PemFiles;
 import org.jspecify.annotations.Nullable;
 
@@ -140,7 +141,8 @@ public final class AlertService implements AutoCloseable {
      * @param node its name
      * @param address its address, ending with a slash
      */
-    public record Options(Path data, Path certificate, Optional<PemFiles> site, String node, String address) {}
+    public record Options(
+            Path data, Path certificate, Optional<PemFiles> site, String node, String address, CommandStyle style) {}
 
     /**
      * Starts to look for alerts.
@@ -292,7 +294,8 @@ public final class AlertService implements AutoCloseable {
     }
 
     private void deliver(Personal message, Optional<Channel> mail, AlertSettings settings) {
-        Notification text = Notification.personal(message.title(), message.text(), message.page(), source(settings));
+        Notification text = Notification.personal(
+                message.title(), options.style().apply(message.text()), message.page(), source(settings));
         deliveries.start(() -> {
             Response response = mail.isEmpty()
                     ? Terminals.write(TERMINALS, message.user(), text)

@@ -55,7 +55,10 @@ public record OwnCertificate(@Nullable Instant end, String address) {
                 .map(each -> each.getNotAfter().toInstant())
                 .min(Comparator.naturalOrder());
         return new OwnCertificate(
-                end.orElse(null), certificates.isEmpty() ? address : withName(address, node, certificates.getLast()));
+                end.orElse(null),
+                certificates.isEmpty() || node.equals("localhost")
+                        ? address
+                        : withName(address, node, certificates.getLast()));
     }
 
     /** The file can begin with the key, or with the certificate of a CA. */

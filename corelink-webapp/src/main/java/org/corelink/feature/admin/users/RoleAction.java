@@ -101,7 +101,8 @@ public record RoleAction(Console console, Caller caller, CommandArguments argume
                 ? Optional.empty()
                 : Optional.of(Role.named(words.getLast())
                         .orElseThrow(() -> CommandException.usage("\"" + words.getLast()
-                                + "\" isn't a role. Name the user first, and then viewer, operator or admin.")));
+                                + "\" isn't a role. Name the user first, and then viewer,"
+                                + " operator or admin. To take a role away, assign viewer.")));
     }
 
     private List<NodeView> nodes() throws CommandException {
