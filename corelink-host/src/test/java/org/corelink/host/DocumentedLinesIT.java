@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.corelink.host.real.SetupIT;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
@@ -39,6 +40,8 @@ class DocumentedLinesIT {
             Map.entry("--wait", DetachedRunIT.class),
             Map.entry("--kill", DetachedRunIT.class),
             Map.entry("--rerun", JobFileIT.class),
+            Map.entry("--setup", SetupIT.class),
+            Map.entry("--role", SetupIT.class),
             Map.entry("--demo", DemoIT.class),
             Map.entry("--encrypt", LiveEncryptionIT.class),
             Map.entry("--evict", SealedClusterIT.class),

@@ -40,11 +40,10 @@ record CommandContext(
 
     /** How this installation's commands are typed. */
     CommandStyle style() {
+        CommandStyle typed = CommandStyle.PLAIN.withProgram(host.command());
         return ownContainer()
-                .filter(own -> !own.isFromStart())
-                .map(own -> CommandStyle.container(own.engine()))
-                .orElseGet(() -> (settings.data().isOfService(host) ? CommandStyle.SERVICE : CommandStyle.PLAIN)
-                        .withProgram(host.command()));
+                .map(own -> own.isFromStart() ? typed : CommandStyle.container(own.engine()))
+                .orElse(settings.data().isOfService(host) ? CommandStyle.SERVICE.withProgram(host.command()) : typed);
     }
 
     /** The same with an {@link AdvisingTerminal}. */

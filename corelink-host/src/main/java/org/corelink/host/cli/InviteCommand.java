@@ -150,8 +150,7 @@ final class InviteCommand extends HostCommand {
         }
         terminal.print("Run this on " + (uses == 1 ? "the new node:" : "each new node:"));
         terminal.print("");
-        // Scripts take the line from a pipe, so it stays as released there. For the service, it then calls sudo by
-        // itself.
+        // Scripts parse the piped line, so it stays as released. With the service, it calls sudo by itself.
         String program = (terminal.isInteractive() ? context.style().withoutPath() : CommandStyle.PLAIN).before("join");
         terminal.print("  " + session.command(program));
         terminal.print("");

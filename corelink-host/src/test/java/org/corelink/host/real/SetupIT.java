@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @RealPrograms("shells")
 @Prerequisites({"bullseye", "forky"})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-class SetupIT {
+public class SetupIT {
     private static SetupLab lab;
 
     @BeforeAll

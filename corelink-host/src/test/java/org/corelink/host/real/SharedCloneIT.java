@@ -67,9 +67,11 @@ class SharedCloneIT {
             assertThat(newer.runAs("anna", IN_CLONE + "./corelink --version")).startsWith("CoreLink");
             assertThat(newer.runAs("anna", IN_CLONE + "rm -r corelink-host/target/apps/*2.17; ./corelink package"))
                     .contains("glibc 2.17 or later");
-            older.run(
-                    "dpkg --path-exclude=/opt/corelink/lib/rehearse --install /home/anna/corelink/target/corelink.deb;"
-                            + " corelink --version");
+            older.run("dpkg --purge corelink; dpkg-divert --no-rename --add /opt/corelink/lib/rehearse");
+            assertThat(newer.runAs("anna", IN_CLONE + "./corelink setup --yes root@" + older.address()))
+                    .contains("1 node is online and encrypted")
+                    .doesNotContain("making the package");
+            older.run("systemctl stop corelink");
 
             assertThat(newer.runAs("anna", IN_CLONE + "./verify &>log || { tail -n 200 log; exit 1; }; tail -n 5 log"))
                     .containsPattern("[0-9]{4} passed, 0 failed");

@@ -49,10 +49,8 @@ public enum AccessRefusal {
             case NO_LOGIN ->
                 user + " is a system account or has no login shell, so it can't have a role. Use your own account.";
             case NO_ROLE ->
-                user
-                        + " has no CoreLink role on this node. Ask an admin to assign one under Admin > Users, or to"
-                        + " run: sudo corelink role "
-                        + ShellWord.of(user) + " viewer";
+                user + " has no CoreLink role on this node. Ask an admin to assign one under Admin > Users, or"
+                        + " to run: sudo corelink role " + ShellWord.of(user) + " viewer";
             case PAM_UNAVAILABLE ->
                 "CoreLink couldn't check the account " + user + ". A server that runs without root can only"
                         + " check the user who started it. Otherwise,"

@@ -42,7 +42,7 @@ final class CommandProtocol {
 
     /** The output of other commands can have users' own command lines, which must stay as they are. */
     private static final Set<String> WITH_ADVICE =
-            Set.of("status", "nodes", "reserve", "release", "drain", "undrain", "role", "place");
+            Set.of("status", "nodes", "reserve", "release", "drain", "undrain", "place");
 
     private final LocalServer.Settings settings;
     private final Map<String, LocalCommand> commands;
