@@ -127,13 +127,8 @@ public final class Top {
     private static TopState next(TopState state, Viewport seen, BindingReader keys, KeyMap<KeyStroke> map)
             throws IOException {
         try {
-            int typed = keys.peekCharacter(CHECK_MILLIS);
-            if (typed == NonBlockingReader.READ_EXPIRED) {
+            if (keys.peekCharacter(CHECK_MILLIS) == NonBlockingReader.READ_EXPIRED) {
                 return state;
-            }
-            // In raw mode, the terminal sends no signal.
-            if (typed == KeyMap.ctrl('C').charAt(0)) {
-                return state.end();
             }
             KeyStroke key = keys.readBinding(map);
             // Null means that the terminal was closed.

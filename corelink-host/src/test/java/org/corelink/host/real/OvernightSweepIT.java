@@ -288,8 +288,8 @@ class OvernightSweepIT {
             ws3.run("corelink drain");
             await(() -> assertThat(ws1.rows("free node:ws3", "gpu")).isEmpty());
             assertThat(ws1.runAs("ben", "corelink run -d --node any true"))
-                    .contains("Skipping ws2. SSH failed.")
-                    .doesNotContain("ws3")
+                    .contains("Skipping ws2. SSH failed.", "leaves out ws3 (in maintenance)")
+                    .doesNotContain("Skipping ws3")
                     .containsPattern("\nws1/[0-9]+$");
             assertThat(ws1.runAs("ben", "ls -A . /tmp")).doesNotContain(".corelink-");
         } finally {

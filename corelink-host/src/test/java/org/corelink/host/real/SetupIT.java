@@ -117,7 +117,7 @@ public class SetupIT {
                         .lines())
                 .hasSize(6);
         assertThat(lab.ws1.runAs("anna", "corelink log -n 1 ws3/1")).isEqualTo("ws3");
-        expect(0, type(lab.ws2, "stty cols 100 rows 30; TERM=xterm timeout --foreground 60 corelink top", "ws3"));
+        expect(0, type(lab.ws2, "stty cols 100 rows 30; TERM=xterm timeout --foreground 60 corelink top", "3 online"));
         assertThat(lab.ws1.runAs("anna", "corelink ps -a")).contains("run-1", "run-6");
     }
 

@@ -67,7 +67,7 @@ class SharedCloneIT {
             assertThat(newer.runAs("anna", IN_CLONE + "./corelink --version")).startsWith("CoreLink");
             assertThat(newer.runAs("anna", IN_CLONE + "rm -r corelink-host/target/apps/*2.17; ./corelink package"))
                     .contains("glibc 2.17 or later");
-            older.run("dpkg --purge corelink; dpkg-divert --no-rename --add /opt/corelink/lib/rehearse");
+            older.run("dpkg-divert --no-rename --add /opt/corelink/lib/rehearse");
             assertThat(newer.runAs("anna", IN_CLONE + "./corelink setup --yes root@" + older.address()))
                     .contains("1 node is online and encrypted")
                     .doesNotContain("making the package");
