@@ -122,7 +122,9 @@ public final class TerminalFeature implements Feature {
         return LocalCommand.forAnyone(syntax, (request, arguments) -> {
             boolean isSearch = !String.join("", arguments.words()).isBlank() && !JobLookup.areIds(arguments.words());
             List<String> notes = isSearch && request.caller().mayView()
-                    ? LeftOutNodes.forSearch(sources.snapshots().get().view())
+                    ? LeftOutNodes.forSearch(
+                            sources.snapshots().get().view(),
+                            sources.jobs().get().replicas().loading())
                     : List.of();
             try {
                 LocalReply reply = handler.run(request, arguments);

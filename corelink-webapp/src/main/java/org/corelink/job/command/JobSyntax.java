@@ -99,7 +99,8 @@ public final class JobSyntax {
             // LeftOutNodes has named the others.
             List<UnlistedNode> partial = found.unlisted().stream()
                     .filter(node -> node.reason() != UnlistedNode.Reason.UNENCRYPTED
-                            && node.reason() != UnlistedNode.Reason.NOT_SHARED)
+                            && node.reason() != UnlistedNode.Reason.NOT_SHARED
+                            && node.reason() != UnlistedNode.Reason.LOADING)
                     .toList();
             JobTable.notes(new JobList(found.time(), found.entries(), partial, found.period()))
                     .forEach(steps::warn);

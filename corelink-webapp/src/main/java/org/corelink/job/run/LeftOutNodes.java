@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
+import org.corelink.gossip.NodeId;
 import org.corelink.shared.text.ShellWord;
 
 /** Says which nodes a command couldn't consider, why, and what to do. A loop hears each note once. Thread-safe. */
@@ -35,6 +36,7 @@ public final class LeftOutNodes {
         NOT_SHARED(
                 "jobs aren't shared",
                 "Upgrade CoreLink there, or remove --people no. If it has just started, try again."),
+        LOADING("job records are still being fetched", "Or try again in a minute."),
         MAINTENANCE("in maintenance", "To see until when: corelink status");
 
         private final String cause;
@@ -56,7 +58,7 @@ public final class LeftOutNodes {
     }
 
     /** For a search of jobs. A node that sleeps or has no GPUs runs none. */
-    public static List<String> forSearch(ClusterView view) {
+    public static List<String> forSearch(ClusterView view, List<NodeId> loading) {
         return describe(
                 view.nodes().stream()
                         .filter(node -> !node.isAsleep()
@@ -64,7 +66,7 @@ public final class LeftOutNodes {
                                         && node.state().gpus().isEmpty())),
                 "This search can miss jobs on ",
                 "Name them by their IDs, or run the command there. ",
-                LeftOutNodes::reason);
+                node -> reason(node).or(() -> Optional.of(Reason.LOADING).filter(_ -> loading.contains(node.id()))));
     }
 
     private static Optional<Reason> reason(NodeView node) {

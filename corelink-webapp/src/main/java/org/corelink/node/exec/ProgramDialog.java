@@ -24,7 +24,10 @@ public final class ProgramDialog implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ProgramDialog.class.getName());
     private static final Duration GRACE = Duration.ofSeconds(2);
 
-    private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
+    /** No line can have this text. */
+    private static final String END = "\n";
+
+    private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
     private final Process process;
 
     /** Starts the program, which must redirect its own standard error. */
@@ -39,11 +42,11 @@ public final class ProgramDialog implements AutoCloseable {
 
     private void readOutput() {
         try (BufferedReader output = process.inputReader(StandardCharsets.UTF_8)) {
-            output.lines().map(Optional::of).forEach(lines::add);
+            output.lines().forEach(lines::add);
         } catch (IOException | UncheckedIOException e) {
-            lines.add(Optional.of(ErrorText.of(e)));
+            lines.add(ErrorText.of(e));
         }
-        lines.add(Optional.empty());
+        lines.add(END);
     }
 
     /** Sends all bytes. If the program has stopped reading, {@link #readLine} has its last words. */
@@ -56,11 +59,9 @@ public final class ProgramDialog implements AutoCloseable {
     public Optional<String> readLine(long deadline) throws InterruptedException, TimeoutException {
         while (System.nanoTime() - deadline < 0) {
             boolean wasAlive = process.isAlive();
-            if (lines.poll(1, TimeUnit.SECONDS) instanceof Optional<String> line) {
-                return line;
-            }
-            if (!wasAlive) {
-                return Optional.empty();
+            String line = lines.poll(1, TimeUnit.SECONDS);
+            if (line != null || !wasAlive) {
+                return Optional.ofNullable(line).filter(text -> !text.equals(END));
             }
         }
         throw new TimeoutException();
