@@ -13,17 +13,20 @@ import org.corelink.shared.JsonObject;
  * What the function {@code facts} of {@code lib/setup-node} has found on a node.
  *
  * @param target what the admin calls the node
+ * @param state empty unless a server of 0.03.2 or later has responded
  * @param received the time on the admin's machine
  */
-record NodeFacts(String target, Map<String, String> values, Instant received) {
+record NodeFacts(String target, Map<String, String> values, Optional<SetupState> state, Instant received) {
     static NodeFacts parse(String target, List<String> lines, Instant received) {
-        return new NodeFacts(
-                target,
-                lines.stream()
-                        .map(line -> line.split("=", 2))
-                        .filter(pair -> pair.length == 2)
-                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1].strip(), (_, last) -> last)),
-                received);
+        Map<String, String> values = lines.stream()
+                .map(line -> line.split("=", 2))
+                .filter(pair -> pair.length == 2)
+                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1].strip(), (_, last) -> last));
+        Optional<SetupState> state = Optional.ofNullable(values.get("state"))
+                .filter(text -> text.startsWith("{"))
+                .map(JsonObject::read)
+                .map(SetupState::read);
+        return new NodeFacts(target, values, state, received);
     }
 
     String get(String key) {
@@ -36,14 +39,6 @@ record NodeFacts(String target, Map<String, String> values, Instant received) {
 
     Optional<Long> number(String key) {
         return Optional.of(get(key)).filter(text -> text.matches("[0-9]{1,18}")).map(Long::valueOf);
-    }
-
-    /** Empty unless a server of 0.03.2 or later has responded. */
-    Optional<SetupState> state() {
-        return Optional.of(get("state"))
-                .filter(text -> text.startsWith("{"))
-                .map(JsonObject::read)
-                .map(SetupState::read);
     }
 
     String name() {
