@@ -114,6 +114,7 @@ record ArchitectureRule(ArchRule rule, String breach) {
                 home(
                         "CatalinaUser",
                         "org.apache.(catalina|coyote|tomcat).*",
+                        "org.corelink.auth",
                         "org.corelink.shared.tls",
                         "org.corelink.server",
                         "org.corelink.server.tomcat",

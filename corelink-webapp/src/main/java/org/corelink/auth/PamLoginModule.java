@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.CallbackHandler;
@@ -78,6 +79,9 @@ public final class PamLoginModule implements LoginModule {
         try {
             principals.addAll(authenticate(name.getName(), secret, client));
             return true;
+        } catch (LoginException e) {
+            client.onRefusal.accept(e);
+            throw e;
         } finally {
             password.clearPassword();
             if (secret != null) {
@@ -183,7 +187,7 @@ public final class PamLoginModule implements LoginModule {
     }
 
     /** So many sign-ins wait for PAM that this one was not tried. */
-    public static final class BusyException extends LoginException {
+    public static final class BusyException extends FailedLoginException {
         private static final long serialVersionUID = 1L;
 
         BusyException() {
@@ -192,7 +196,7 @@ public final class PamLoginModule implements LoginModule {
     }
 
     /** PAM did not answer, so the password was not checked. */
-    public static final class UnavailableException extends LoginException {
+    public static final class UnavailableException extends FailedLoginException {
         private static final long serialVersionUID = 1L;
 
         UnavailableException(String reason) {
@@ -204,6 +208,7 @@ public final class PamLoginModule implements LoginModule {
     public static final class ClientCallback implements Callback {
         private String address = "";
         private Prompter prompter = Prompter.NOBODY;
+        private Consumer<LoginException> onRefusal = _ -> {};
 
         public ClientCallback() {}
 
@@ -217,7 +222,8 @@ public final class PamLoginModule implements LoginModule {
             return prompter;
         }
 
-        public void setClient(String newAddress, Prompter newPrompter) {
+        public void setClient(String newAddress, Prompter newPrompter, Consumer<LoginException> refusals) {
+            onRefusal = refusals;
             address = newAddress;
             prompter = newPrompter;
         }

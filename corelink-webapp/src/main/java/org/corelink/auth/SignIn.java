@@ -4,18 +4,9 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import javax.security.auth.Subject;
-import javax.security.auth.callback.Callback;
-import javax.security.auth.callback.CallbackHandler;
-import javax.security.auth.callback.NameCallback;
-import javax.security.auth.callback.PasswordCallback;
-import javax.security.auth.callback.UnsupportedCallbackException;
 import javax.security.auth.login.Configuration;
-import javax.security.auth.login.LoginContext;
 import javax.security.auth.login.LoginException;
 import org.corelink.auth.PamLoginModule.BusyException;
-import org.corelink.auth.PamLoginModule.ClientCallback;
 import org.corelink.auth.PamLoginModule.NoRoleException;
 import org.corelink.auth.PamLoginModule.PasswordExpiredException;
 import org.corelink.auth.PamLoginModule.UnavailableException;
@@ -23,7 +14,6 @@ import org.corelink.auth.SignedInSession.UserPrincipal;
 import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.access.AuditLog.AuditEvent;
 import org.corelink.auth.access.Role;
-import org.corelink.auth.access.Role.RolePrincipal;
 import org.corelink.auth.pam.PamPrompt;
 import org.corelink.auth.pam.PamPrompt.Prompter;
 import org.corelink.shared.Impure;
@@ -31,7 +21,7 @@ import org.corelink.shared.text.TypedText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every attempt to sign in, by form, by HTTP Basic or to step up: throttle, then JAAS with {@link PamLoginModule}, then the
+ * Every attempt to sign in, by form, by HTTP Basic or to step up: throttle, then the {@link PamRealm}, then the
  * audit line. Blocks the caller for seconds: call it on a virtual thread. Any thread.
  */
 @Impure
@@ -44,7 +34,7 @@ public final class SignIn {
     /** After which PAM has a place again, as a rule. */
     private static final Duration BUSY = Duration.ofSeconds(5);
 
-    private final Configuration jaas;
+    private final PamRealm realm;
     private final AuditLog audit;
     private final SignInThrottle throttle = new SignInThrottle();
     private final RefusalTime refusalTime = new RefusalTime();
@@ -53,12 +43,16 @@ public final class SignIn {
     private volatile @Nullable PamPrompt usualPrompt;
 
     /**
-     * Nothing is asked yet.
+     * With a realm that belongs to no web application.
      *
      * @param jaas names {@link PamLoginModule} for {@link #APPLICATION}
      */
     public SignIn(Configuration jaas, AuditLog audit) {
-        this.jaas = jaas;
+        this(new PamRealm(jaas), audit);
+    }
+
+    public SignIn(PamRealm realm, AuditLog audit) {
+        this.realm = realm;
         this.audit = audit;
     }
 
@@ -84,7 +78,8 @@ public final class SignIn {
         }
         Prompts prompts = new Prompts(person);
         try {
-            SignInOutcome.Welcome welcome = login(name, password, address, prompts);
+            SignInOutcome.Welcome welcome =
+                    realm.login(name, password, address, person.equals(Prompter.NOBODY) ? person : prompts);
             throttle.succeeded(address, name);
             refusalTime.onAttempt(prompts.workedNanos());
             audit.record(AuditEvent.of("sign-in", address, welcome.user().name()));
@@ -129,19 +124,6 @@ public final class SignIn {
                         : new SignInOutcome.Refused();
     }
 
-    private SignInOutcome.Welcome login(String name, String password, String address, Prompts prompts)
-            throws LoginException {
-        Subject subject = new Subject();
-        Prompter prompter = prompts.person.equals(Prompter.NOBODY) ? Prompter.NOBODY : prompts;
-        new LoginContext(APPLICATION, subject, new Answers(name, password, address, prompter), jaas).login();
-        UserPrincipal user =
-                subject.getPrincipals(UserPrincipal.class).iterator().next();
-        Set<Role> roles = subject.getPrincipals(RolePrincipal.class).stream()
-                .map(RolePrincipal::role)
-                .collect(Collectors.toUnmodifiableSet());
-        return new SignInOutcome.Welcome(user, roles);
-    }
-
     /**
      * Further questions of PAM in one attempt. Unknown names and wrong passwords get them too, after the same time, so that a question
      * reveals nothing about the account.
@@ -183,21 +165,6 @@ public final class SignIn {
             PamPrompt usual = usualPrompt;
             if (usual != null && !isAsked && !person.equals(Prompter.NOBODY)) {
                 var _ = ask(usual);
-            }
-        }
-    }
-
-    /** Passes name, password and client to the login module. */
-    private record Answers(String name, String password, String address, Prompter prompter) implements CallbackHandler {
-        @Override
-        public void handle(Callback[] callbacks) throws UnsupportedCallbackException {
-            for (Callback callback : callbacks) {
-                switch (callback) {
-                    case NameCallback question -> question.setName(name);
-                    case PasswordCallback question -> question.setPassword(password.toCharArray());
-                    case ClientCallback question -> question.setClient(address, prompter);
-                    default -> throw new UnsupportedCallbackException(callback);
-                }
             }
         }
     }

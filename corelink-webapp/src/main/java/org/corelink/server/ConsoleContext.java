@@ -11,7 +11,6 @@ import org.apache.tomcat.JarScanner;
 import org.apache.tomcat.JarScannerCallback;
 import org.corelink.server.config.ServerConfig;
 import org.corelink.server.signin.ConsoleAuthenticator;
-import org.corelink.server.signin.ConsoleRealm;
 import org.corelink.server.signin.ConsoleSessions;
 import org.corelink.server.signin.LoginService;
 import org.corelink.server.signin.SessionCookie;
@@ -38,7 +37,7 @@ final class ConsoleContext {
         context.setContainerSciFilter("org\\.atmosphere\\.");
         context.addLifecycleListener(webXml(tomcat, login));
         context.setFailCtxIfServletStartFails(true);
-        context.setRealm(new ConsoleRealm(login.audit()));
+        context.setRealm(login.realm());
         sessions(context, login);
         staticFiles(context);
         context.getPipeline().addValve(new AbortValve());

@@ -7,7 +7,6 @@ import jakarta.servlet.ServletContext;
 import jakarta.servlet.ServletContextEvent;
 import jakarta.servlet.ServletContextListener;
 import jakarta.servlet.ServletRegistration;
-import java.util.Objects;
 import java.util.Optional;
 import org.atmosphere.cpr.SessionSupport;
 import org.corelink.auth.ConsoleCookies;
@@ -37,8 +36,11 @@ public final class Wiring implements ServletContextListener {
     @Override
     public void contextInitialized(ServletContextEvent event) {
         ServletContext context = event.getServletContext();
-        ServerContext handover =
-                (ServerContext) Objects.requireNonNull(context.getAttribute(ServerContext.ATTRIBUTE), "no handover");
+        if (!(context.getAttribute(ServerContext.ATTRIBUTE) instanceof ServerContext handover)) {
+            throw new IllegalStateException(
+                    "This WAR only runs in CoreLink's embedded Tomcat. Start it with 'corelink serve' or 'corelink"
+                            + " start'.");
+        }
         try {
             start(context, handover);
         } catch (StartException e) {

@@ -5,12 +5,14 @@ import java.security.Principal;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import javax.security.auth.login.Configuration;
 import org.apache.catalina.Context;
 import org.apache.catalina.connector.Request;
 import org.apache.catalina.connector.Response;
 import org.apache.catalina.realm.GenericPrincipal;
-import org.apache.catalina.realm.RealmBase;
 import org.apache.tomcat.util.descriptor.web.SecurityConstraint;
+import org.corelink.auth.PamRealm;
+import org.corelink.auth.SignIn;
 import org.corelink.auth.SignedInSession.UserPrincipal;
 import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.access.AuditLog.AuditEvent;
@@ -18,12 +20,32 @@ import org.corelink.auth.access.Role;
 import org.corelink.ui.manager.ContainerRole;
 import org.jspecify.annotations.Nullable;
 
-/** The roles of signed-in users for Tomcat. {@link ConsoleAuthenticator} checks passwords. */
-public final class ConsoleRealm extends RealmBase {
+/** The web application's realm. It checks the passwords of the form, the API and the manager, and the roles for each URL. */
+public final class ConsoleRealm extends PamRealm {
     private final AuditLog audit;
+    private final SignIn signIn;
 
-    public ConsoleRealm(AuditLog audit) {
+    ConsoleRealm(Configuration jaas, AuditLog audit) {
+        super(jaas);
         this.audit = audit;
+        this.signIn = new SignIn(this, audit);
+    }
+
+    SignIn signIn() {
+        return signIn;
+    }
+
+    /** For {@code HttpServletRequest.login}, which doesn't pass the client's address. */
+    @Override
+    public @Nullable Principal authenticate(String name, String password) {
+        try {
+            return signIn.attempt(name, password, "") instanceof SignIn.SignInOutcome.Welcome welcome
+                    ? principal(welcome.user(), welcome.roles())
+                    : null;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return null;
+        }
     }
 
     /** A signed-in user for Tomcat, with the roles of console and manager. */
@@ -44,17 +66,5 @@ public final class ConsoleRealm extends RealmBase {
                     .with("path", request.getDecodedRequestURI()));
         }
         return granted;
-    }
-
-    /** There is none: PAM alone knows. */
-    @Override
-    protected @Nullable String getPassword(String name) {
-        return null;
-    }
-
-    /** Nobody comes in without a password. */
-    @Override
-    protected @Nullable Principal getPrincipal(String name) {
-        return null;
     }
 }

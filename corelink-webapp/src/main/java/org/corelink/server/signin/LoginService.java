@@ -70,6 +70,7 @@ public final class LoginService implements AutoCloseable {
     private final RoleFile roles;
     private final LastSignIns audit;
     private final Path auditFile;
+    private final ConsoleRealm realm;
     private final SignIn signIn;
     private final SignInDialogs dialogs;
     private final SessionGuard sessions;
@@ -97,7 +98,8 @@ public final class LoginService implements AutoCloseable {
         review = new AccountReview(accounts, roles, sessions, allowed);
         links = new LoginLinks(accounts, roles, allowed, audit);
         linkCommand = new LinkCommand(links, linkHosts, config.certificate(), !(accounts instanceof PamClient));
-        signIn = new SignIn(new PamConfiguration(accounts, roles), audit);
+        realm = new ConsoleRealm(new PamConfiguration(accounts, roles), audit);
+        signIn = realm.signIn();
         dialogs = new SignInDialogs(signIn);
         passwords = new PasswordCache(new SignInPasswords(signIn), salt());
         tokens = new TokenFile(config.data().resolve(TokenFile.NAME));
@@ -180,6 +182,10 @@ public final class LoginService implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    public ConsoleRealm realm() {
+        return realm;
     }
 
     SignIn signIn() {
