@@ -1,5 +1,7 @@
 package org.corelink.host.setup;
 
+import static org.corelink.shared.text.Plural.counted;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -127,16 +129,14 @@ record ClusterCheck(SetupNodes nodes, SetupPlan plan, Terminal terminal) {
         SetupException.requireNone(problems);
     }
 
-    static String gpus(long count) {
-        return count + (count == 1 ? " GPU" : " GPUs");
-    }
-
     private void printSummary(List<SetupState> states) throws SetupException, InterruptedException {
-        terminal.print(
-                (states.size() == 1 ? "1 node is" : states.size() + " nodes are") + " online and encrypted, with "
-                        + gpus(states.stream()
+        terminal.print((states.size() == 1 ? "1 node is" : states.size() + " nodes are")
+                + " online and encrypted, with "
+                + counted(
+                        states.stream()
                                 .mapToLong(state -> state.gpus().orElse(0L))
-                                .sum()) + ".");
+                                .sum(),
+                        "GPU") + ".");
         int online = states.getFirst().peers().size() + 1;
         if (online > states.size()) {
             terminal.print("With those that you didn't name, the cluster has " + online + " online nodes.");

@@ -1,5 +1,7 @@
 package org.corelink.host.setup;
 
+import static org.corelink.shared.text.Plural.counted;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -71,7 +73,7 @@ public final class ClusterSetup {
                 + node.state()
                         .flatMap(SetupState::gpus)
                         .or(() -> node.number("gpus"))
-                        .map(count -> ", " + ClusterCheck.gpus(count))
+                        .map(count -> ", " + counted(count, "GPU"))
                         .orElse("");
     }
 

@@ -1,5 +1,7 @@
 package org.corelink.feature.terminal;
 
+import static org.corelink.shared.text.Plural.counted;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,10 +130,6 @@ public final class NodeList {
         return counts.filter(entry -> entry.getValue() > 0)
                 .map(entry -> entry.getValue() + " " + entry.getKey())
                 .collect(Collectors.joining(", "));
-    }
-
-    static String counted(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
     }
 
     /** A line for each condition that limits this node's view of the cluster. Being alone is normal for a single node. */

@@ -1,5 +1,7 @@
 package org.corelink.feature.terminal;
 
+import static org.corelink.shared.text.Plural.counted;
+
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -137,9 +139,7 @@ record StatusReport(ServerFacts server, int httpsPort, ListingBuilder cluster, l
 
     private String alertCount(Totals totals) {
         Long nodes = totals.nodesWithAlerts();
-        return nodes == null || nodes == 0
-                ? "none"
-                : cluster.alerts().size() + " active on " + NodeList.counted(nodes, "node");
+        return nodes == null || nodes == 0 ? "none" : cluster.alerts().size() + " active on " + counted(nodes, "node");
     }
 
     /** The first fields are those that {@code --status --json} has always had for a container. */

@@ -1,5 +1,7 @@
 package org.corelink.job.run;
 
+import static org.corelink.shared.text.Plural.counted;
+
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -131,10 +133,6 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
         return variables;
     }
 
-    private static String gpus(long count) {
-        return count == 1 ? "1 GPU" : count + " GPUs";
-    }
-
     /** {@code "ws7 has 2 free. To use them, add --node ws7"}; empty if no other node has enough. */
     String others(RunQuestion question, GpuSearch search) {
         int count = question.count();
@@ -165,13 +163,13 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
                 .sum();
         if (question.count() > all) {
             return Optional.of(
-                    node.name() + " has " + gpus(all) + ", not " + question.count() + "." + unreadable(node));
+                    node.name() + " has " + counted(all, "GPU") + ", not " + question.count() + "." + unreadable(node));
         }
         long possible = search.possible(node);
         if (question.count() <= possible) {
             return Optional.empty();
         }
-        return Optional.of("You asked for " + gpus(question.count()) + ", but "
+        return Optional.of("You asked for " + counted(question.count(), "GPU") + ", but "
                 + (possible == 0 ? "none" : "only " + possible) + " of the " + all + " on " + node.name() + " can "
                 + (question.search().isEmpty() ? "be used together" : "match '" + question.search() + "'") + "."
                 + unreadable(node));
@@ -185,8 +183,8 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
     }
 
     String position(GpuRequest request, int position) {
-        return "Queued for " + gpus(request.count()) + " on " + self().name() + " (position " + position + ")."
-                + delay(request);
+        return "Queued for " + counted(request.count(), "GPU") + " on " + self().name() + " (position " + position
+                + ")." + delay(request);
     }
 
     /** What keeps it waiting besides other jobs; may be empty. */

@@ -66,8 +66,7 @@ public record DeclaredOption(ConsoleOption declaration, RecordComponent componen
     }
 
     /** The value in the variables, or the default value; null for none. */
-    @Nullable
-    Object read(Variables variables) {
+    public @Nullable Object read(Variables variables) {
         if (isList()) {
             return variables.list(variable(), this::parse);
         }

@@ -34,17 +34,6 @@ public record EncryptionStatus(
         notes = List.copyOf(notes);
     }
 
-    /** Without another cluster on the network. */
-    public EncryptionStatus(
-            Mode mode,
-            Optional<Mode> fixedMode,
-            boolean ordered,
-            Optional<String> caNode,
-            List<NodeEncryption> nodes,
-            List<String> notes) {
-        this(mode, fixedMode, ordered, caNode, nodes, notes, List.of());
-    }
-
     /** The nodes that drop out of the cluster when unencrypted traffic is turned off. */
     public List<NodeEncryption> notJoined() {
         return nodes.stream().filter(node -> !node.state().hasJoined()).toList();

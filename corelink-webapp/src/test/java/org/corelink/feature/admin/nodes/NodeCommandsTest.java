@@ -128,7 +128,7 @@ class NodeCommandsTest {
 
         @Override
         public EncryptionStatus status() {
-            return new EncryptionStatus(Mode.MIXED, Optional.empty(), isOrdered, caNode, nodes, List.of());
+            return new EncryptionStatus(Mode.MIXED, Optional.empty(), isOrdered, caNode, nodes, List.of(), List.of());
         }
 
         @Override
