@@ -2,6 +2,7 @@ package org.corelink.host.certificates;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
@@ -9,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.corelink.host.certificates.CertificateAuthority.Validity;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class CaFolder {
     private static final String CERTIFICATE = "ca.crt";
     private static final String KEY = "ca.key";
+    private static final String LEGACY_CERTIFICATE = "ca.pem";
 
     /** The certificate before the last renewal, which browsers may still have. */
     private static final String FORMER = "former.crt";
@@ -36,8 +39,18 @@ final class CaFolder {
         this.files = files;
     }
 
-    Path path() {
-        return folder;
+    boolean exists() {
+        return Files.exists(folder, LinkOption.NOFOLLOW_LINKS) && !hasOnlyLegacyCa(folder);
+    }
+
+    /** Whether only 0.01.x has used this directory. Its CA isn't taken over, because it could certify any site on the internet. */
+    static boolean hasOnlyLegacyCa(Path directory) {
+        return Stream.of(LEGACY_CERTIFICATE, "ca-key.pem")
+                        .map(directory::resolve)
+                        .anyMatch(Files::exists)
+                && Stream.of(CERTIFICATE, "ca-history.crt")
+                        .map(directory::resolve)
+                        .allMatch(Files::notExists);
     }
 
     CaCertificate certificate(KeyedCertificate ca) {
@@ -49,6 +62,13 @@ final class CaFolder {
     }
 
     void save(KeyedCertificate ca) throws IOException, GeneralSecurityException {
+        if (hasOnlyLegacyCa(folder)) {
+            files.makePrivate(folder);
+            // The certificate comes last, because it marks the CA as complete.
+            files.replace(folder.resolve(KEY), Pem.ofKey(ca.key()));
+            replaceCertificate(ca);
+            return;
+        }
         files.publish(folder, Map.of(CERTIFICATE, Pem.ofCertificates(ca.chain()), KEY, Pem.ofKey(ca.key())));
     }
 
@@ -111,9 +131,15 @@ final class CaFolder {
         files.replace(certificateFile(), Pem.ofCertificates(ca.chain()));
     }
 
-    /** A reminder to install the renewed certificate, around the end of the former one; null if there is no need. */
+    /** A reminder to install a certificate that replaces an earlier one; null if there is no need. */
     @Nullable
-    String reminder(Instant now) throws StoreException {
+    String reminder(X509Certificate ca, Instant now) throws StoreException {
+        Path legacy = folder.resolve(LEGACY_CERTIFICATE);
+        if (Files.exists(legacy) && now.isBefore(ca.getNotBefore().toInstant().plus(Validity.REMINDER))) {
+            return "The CA of CoreLink 0.01 (" + legacy
+                    + ") is unchanged, but no longer used. Browsers need the new CA certificate. To install it, run:"
+                    + " corelink get-ca";
+        }
         Path former = folder.resolve(FORMER);
         if (!Files.exists(former)) {
             return null;

@@ -113,14 +113,23 @@ public final class CertificateAuthority {
 
     /** A new key with a certificate for a node, valid for 90 days for TLS servers and clients. */
     public KeyedCertificate issue(KeyedCertificate ca, CertificateNames names, Instant now) {
+        return issue(ca, names, now, Validity.NODE);
+    }
+
+    KeyedCertificate issue(KeyedCertificate ca, CertificateNames names, Instant now, Duration lifetime) {
         KeyPair keys = newKeys();
-        X509Certificate certificate = certify(ca, names, keys.getPublic(), now);
+        X509Certificate certificate = certify(ca, names, keys.getPublic(), now, lifetime);
         return new KeyedCertificate(keys.getPrivate(), List.of(certificate, ca.certificate()));
     }
 
     /** A certificate as in {@link #issue}, for a key that the node has created. */
     public X509Certificate certify(KeyedCertificate ca, CertificateNames names, PublicKey key, Instant now) {
-        Request request = new Request(name(names.commonName()), key, now, now.plus(Validity.NODE));
+        return certify(ca, names, key, now, Validity.NODE);
+    }
+
+    private X509Certificate certify(
+            KeyedCertificate ca, CertificateNames names, PublicKey key, Instant now, Duration lifetime) {
+        Request request = new Request(name(names.commonName()), key, now, now.plus(lifetime));
         return sign(nameOf(ca.certificate()), ca.key(), request, builder -> {
             add(builder, Extension.basicConstraints, true, new BasicConstraints(false));
             add(builder, Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature));
@@ -221,6 +230,12 @@ public final class CertificateAuthority {
         static final Duration CA = Duration.ofDays(3_650);
 
         static final Duration NODE = Duration.ofDays(90);
+
+        /** How long a container's certificate lasts after each start. The container can't renew it, because it has no CA key. */
+        public static final Duration UNATTENDED = Duration.ofDays(731);
+
+        /** Apple's systems reject certificates that are valid for more than 825 days, even those of a private CA. */
+        static final Duration CONTAINER = Duration.ofDays(820);
 
         /** Certificates are valid from this long before their creation, for nodes with a slow clock. */
         static final Duration BACKDATED = Duration.ofHours(1);

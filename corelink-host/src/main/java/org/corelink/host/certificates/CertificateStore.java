@@ -9,6 +9,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
 import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.corelink.auth.access.TokenFile;
 import org.corelink.cluster.history.SeenNodes;
+import org.corelink.host.certificates.CertificateAuthority.Validity;
 import org.corelink.node.system.DataDisk;
 import org.corelink.server.gossip.EncryptionOrder;
 import org.corelink.shared.Impure;
@@ -145,7 +147,7 @@ public final class CertificateStore {
      * @throws StoreException if existing files must not be used or replaced, or writing fails
      */
     public NodeCertificate ensure(HostNames host) throws StoreException {
-        return folder.locked(() -> provide(host, null));
+        return folder.locked(() -> provide(host, null, false));
     }
 
     /**
@@ -154,7 +156,17 @@ public final class CertificateStore {
      * @throws StoreException if the CA must not be used or is on another node, or writing fails
      */
     public NodeCertificate reissue(HostNames host) throws StoreException {
-        return folder.locked(() -> provide(host, "requested"));
+        return folder.locked(() -> provide(host, "requested", false));
+    }
+
+    /** As {@link #ensure}, or {@link #reissue} if {@code isRequested}, but a certificate of this node's own CA lasts two more years. */
+    public NodeCertificate ensureForContainer(HostNames host, boolean isRequested) throws StoreException {
+        return folder.locked(() -> provide(host, isRequested ? "requested" : null, true));
+    }
+
+    /** The node's certificate as it is, without any check or renewal. */
+    public Optional<X509Certificate> presentCertificate(HostNames host) throws StoreException {
+        return nodeFolder(host).presentCertificate();
     }
 
     /**
@@ -181,7 +193,7 @@ public final class CertificateStore {
     public Optional<CaCertificate> ca(HostNames host) throws StoreException {
         NodeFolder node = nodeFolder(host);
         boolean hasJoined = node.issuer().isPresent();
-        if (!hasJoined && !exists(caFolder.path())) {
+        if (!hasJoined && !caFolder.exists()) {
             return Optional.empty();
         }
         return folder.locked(() -> Optional.of(
@@ -313,7 +325,7 @@ public final class CertificateStore {
         return folder.resolve("data").resolve(host);
     }
 
-    private NodeCertificate provide(HostNames host, @Nullable String requested)
+    private NodeCertificate provide(HostNames host, @Nullable String requested, boolean isForContainer)
             throws StoreException, IOException, GeneralSecurityException {
         Instant now = clock.instant();
         // Nodes of a sealed cluster identify each other by the name in the certificate, which a new host name does not
@@ -330,7 +342,7 @@ public final class CertificateStore {
             node.rememberCaCopies(node.loadJoined().chain().getLast());
             return NodeCertificate.ofJoined(node, issuer.get(), host, now);
         }
-        boolean caIsNew = !exists(caFolder.path());
+        boolean caIsNew = !caFolder.exists();
         if (caIsNew) {
             caFolder.save(authority.create(host.name(), NameConstraints.around(host), now));
         }
@@ -341,8 +353,13 @@ public final class CertificateStore {
         folder.createNodes();
         caFolder.updateHistory(ca.certificate(), node);
         String reason = requested != null ? requested : node.reasonToIssue(ca, names, now);
+        if (reason == null
+                && isForContainer
+                && node.load(ca).certificate().getNotAfter().toInstant().isBefore(now.plus(Validity.UNATTENDED))) {
+            reason = "the previous one wouldn't last two years";
+        }
         if (reason != null) {
-            node.save(authority.issue(ca, names, now), now);
+            node.save(authority.issue(ca, names, now, isForContainer ? Validity.CONTAINER : node.nextLifetime()), now);
         }
         node.history().copyFrom(caFolder.history());
         return new NodeCertificate(
@@ -354,7 +371,7 @@ public final class CertificateStore {
                 reason,
                 names.missing(host),
                 List.of(),
-                caFolder.reminder(now));
+                caFolder.reminder(ca.certificate(), now));
     }
 
     private static void requireNotRequested(@Nullable String requested, NodeFolder node, String issuer)

@@ -20,6 +20,7 @@ import org.corelink.shared.OthersMay;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.RegularFile;
 import org.corelink.shared.files.FileErrors;
+import org.corelink.shared.files.SecretFile;
 import org.corelink.shared.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 
@@ -180,6 +181,13 @@ final class GuardedFiles {
             throw StoreException.unusable(folder, "it isn't a directory", "Move it aside.", null);
         }
         require(folder, attributes, OthersMay.DO_NOTHING, "chmod 700 " + ShellWord.of(folder));
+    }
+
+    /** Closes a directory that was created with the user's umask. One that anyone could have changed stays as it is, and is refused. */
+    void makePrivate(Path directory) throws IOException {
+        if (!SecretFile.isWritableForAll(directory)) {
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+        }
     }
 
     private String read(Path file, OthersMay others, String fix) throws StoreException {

@@ -2,6 +2,7 @@ package org.corelink.host.certificates;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
+import java.security.cert.X509Certificate;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -68,6 +69,20 @@ public record HostNames(
     /** The same node with other addresses. */
     public HostNames attachedTo(List<Attachment> addresses) {
         return new HostNames(name, qualifiedName, domain, addresses, id, otherNodes);
+    }
+
+    /** The same node, with the {@code --domain} that its certificate was issued for, unless it has a domain. */
+    public HostNames withDomainOf(X509Certificate certificate) {
+        String prefix = name.toLowerCase(Locale.ROOT).split("\\.", 2)[0] + ".";
+        return CertificateNames.namesOf(certificate).stream()
+                .filter(each -> domain == null
+                        && each.startsWith(prefix)
+                        && isCertifiable(each)
+                        && !dnsNames().contains(each))
+                .findFirst()
+                .map(each ->
+                        new HostNames(name, qualifiedName, each.substring(prefix.length()), attached, id, otherNodes))
+                .orElse(this);
     }
 
     public static boolean isDnsName(String name) {

@@ -4,6 +4,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -50,6 +51,17 @@ public final class JoinedNodes {
      */
     public List<String> names() throws StoreException {
         return store.locked(issued::names);
+    }
+
+    /** When the first of their certificates expires; empty if no node has joined. */
+    public Optional<Instant> firstExpiry() throws StoreException {
+        return store.locked(() -> {
+            List<Instant> ends = new ArrayList<>();
+            for (String name : issued.names()) {
+                ends.add(issued.of(name).getFirst().getNotAfter().toInstant());
+            }
+            return ends.stream().min(Comparator.naturalOrder());
+        });
     }
 
     /**

@@ -11,6 +11,7 @@ import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -106,6 +107,28 @@ final class NodeFolder {
             return "the previous one has no copy of the CA certificate";
         }
         return reason;
+    }
+
+    /** Empty if there is none, or it's damaged, which must not prevent its replacement. */
+    Optional<X509Certificate> presentCertificate() {
+        try {
+            return Optional.of(PemCertificate.read(certificate()));
+        } catch (IOException | CertificateException e) {
+            LOG.log(System.Logger.Level.DEBUG, "No usable certificate in " + folder, e);
+            return Optional.empty();
+        }
+    }
+
+    /** A container's certificate is always replaced by one that lasts as long, whichever command does so. */
+    Duration nextLifetime() {
+        return presentCertificate()
+                        .filter(found -> found.getNotBefore()
+                                .toInstant()
+                                .plus(Validity.UNATTENDED)
+                                .isBefore(found.getNotAfter().toInstant()))
+                        .isPresent()
+                ? Validity.CONTAINER
+                : Validity.NODE;
     }
 
     /** Why {@code certificate} must be replaced; null if it need not. */

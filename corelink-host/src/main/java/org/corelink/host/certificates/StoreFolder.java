@@ -57,6 +57,9 @@ final class StoreFolder {
         LOCK.lock();
         try {
             files.createFolder(path);
+            if (CaFolder.hasOnlyLegacyCa(resolve("ca"))) {
+                files.makePrivate(path);
+            }
             files.requirePrivate(path);
             try (FileChannel channel = FileChannel.open(
                             RegularFile.require(files.createEmpty(path.resolve(".lock"))), StandardOpenOption.WRITE);

@@ -20,6 +20,7 @@ final class BuildCommand extends HostCommand {
             return ExitCode.FAILED;
         }
         build(context, build.get());
+        context.terminal().print("Built " + build.get().image() + ".");
         return ExitCode.DONE;
     }
 
@@ -37,7 +38,6 @@ final class BuildCommand extends HostCommand {
                     + plain.get().base() + " instead, since CoreLink doesn't need CUDA.");
             make(context, plain.get());
         }
-        terminal.print("Built " + build.image() + ".");
     }
 
     private static void make(CommandContext context, ImageBuild build)

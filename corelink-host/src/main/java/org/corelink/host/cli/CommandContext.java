@@ -12,6 +12,7 @@ import org.corelink.host.terminal.Terminal;
 import org.corelink.node.exec.ProgramRunner;
 import org.corelink.shared.files.SettingsFile.SettingsException;
 import org.corelink.shared.text.CommandStyle;
+import org.corelink.shared.text.ShellWord;
 
 /**
  * The environment of a command.
@@ -29,6 +30,11 @@ record CommandContext(
         ProgramRunner runner,
         Settings settings,
         GlobalOptions options) {
+    /** What a printed command needs to find the same data directory, with a leading space. */
+    String dataOption() {
+        return settings.data().origin() == Origin.OPTION ? " --data " + ShellWord.of(folder()) : "";
+    }
+
     Docker docker() {
         return new Docker(runner);
     }

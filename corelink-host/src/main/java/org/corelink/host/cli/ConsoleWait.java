@@ -25,8 +25,8 @@ final class ConsoleWait {
         this.docker = docker;
     }
 
-    /** Whether the console answers. If the container has ended, prints its log and stops further restarts. */
-    boolean isServed(int port, Path caCertificate) throws DockerException, InterruptedException {
+    /** Whether the console answers. If the container has ended, or isn't kept after a timeout, prints its log. */
+    boolean isServed(int port, Path caCertificate, boolean isKept) throws DockerException, InterruptedException {
         terminal.printProgress("Waiting for CoreLink to start...");
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Optional<ContainerState> state = docker.state();
@@ -43,6 +43,11 @@ final class ConsoleWait {
                 return true;
             }
             Thread.sleep(PAUSE);
+        }
+        if (!isKept) {
+            terminal.printError("The new container isn't responding on port " + port + " after two minutes. Its log:");
+            docker.logs(false, terminal::printProgress);
+            return false;
         }
         terminal.printError("CoreLink isn't responding on port " + port
                 + " after two minutes, but its container is still running. A busy node can take longer. Check"

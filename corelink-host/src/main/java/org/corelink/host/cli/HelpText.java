@@ -25,7 +25,8 @@ final class HelpText {
     private static final int CONTAINER_WIDTH = 24;
 
     private static final List<String> EVERYDAY = List.of(
-            "nodes", "run", "jobs", "logs", "wait", "kill", "rerun", "status", "demo", "serve", "setup", "login");
+            "nodes", "run", "jobs", "logs", "wait", "kill", "rerun", "status", "demo", "serve", "start", "setup",
+            "login");
 
     private static final List<String> EXAMPLES = List.of(
             "corelink nodes --search '2 free gpus with 40gb'",
@@ -46,7 +47,7 @@ final class HelpText {
         help.lines.add("");
         EVERYDAY.stream().map(Subcommand::ofVerb).map(Optional::orElseThrow).forEach(help::listCommand);
         help.examples(EXAMPLES);
-        help.paragraph("See '" + program + " help COMMAND' for options, or '" + program + " help all'.");
+        help.lines.add("See '" + program + " help COMMAND' for options, or '" + program + " help all'.");
         return help.lines;
     }
 

@@ -55,7 +55,21 @@ record Invocation(List<Subcommand> commands, List<String> arguments, boolean isF
             }
         }
         Invocation flags = new Invocation(commands, arguments, !commands.isEmpty());
-        return commands.isEmpty() || startsWithVerb(typed, commands.getFirst()) ? flags.withVerb() : flags;
+        return (commands.isEmpty() || startsWithVerb(typed, commands.getFirst()) ? flags.withVerb() : flags)
+                .withRegenCertAsOption();
+    }
+
+    /** Beside {@code start} or {@code restart}, {@code --regen-cert} is their option. */
+    private Invocation withRegenCertAsOption() {
+        List<Subcommand> others = new ArrayList<>(commands);
+        return others.remove(Subcommand.REGEN_CERT)
+                        && (others.contains(Subcommand.START) || others.contains(Subcommand.RESTART))
+                ? new Invocation(
+                        others,
+                        Stream.concat(Stream.of("--regen-cert"), arguments.stream())
+                                .toList(),
+                        isFlagForm)
+                : this;
     }
 
     private static boolean isForContainer(Subcommand command) {

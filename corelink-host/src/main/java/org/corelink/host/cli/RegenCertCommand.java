@@ -51,6 +51,13 @@ final class RegenCertCommand extends HostCommand {
         terminal.print("New certificate " + certificate.chain());
         terminal.print("CA certificate  " + certificate.ca().file() + (certificate.caIsNew() ? " (new)" : ""));
         terminal.print("If CoreLink is running, it picks up the new certificate within seconds.");
+        Optional.ofNullable(certificate.reminder()).ifPresent(terminal::printError);
+        if (!StatusCommand.isRunningHere(context) && !DataFolder.isServiceInUse(host)) {
+            terminal.printProgress(
+                    "CoreLink isn't running. To create a certificate and start the container in one step, run:"
+                            + " corelink --start --regen-cert"
+                            + context.dataOption());
+        }
         return ExitCode.DONE;
     }
 }

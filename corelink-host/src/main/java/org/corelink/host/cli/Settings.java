@@ -73,6 +73,7 @@ final class Settings implements IDefaultValueProvider {
             "for-demo",
             "package",
             "dry-run",
+            "regen-cert",
             "new-cluster",
             "everyone");
 

@@ -2,6 +2,7 @@ package org.corelink.host.cli;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.feature.terminal.ServerFacts.Launch;
@@ -17,6 +18,7 @@ import org.corelink.host.enrolment.Reenrolment;
 import org.corelink.host.machine.ContainerSpec;
 import org.corelink.host.machine.ContainerSpec.GpuAccess;
 import org.corelink.host.machine.ContainerState;
+import org.corelink.host.machine.ContainerSwap;
 import org.corelink.host.machine.Docker;
 import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.machine.Finding;
@@ -38,18 +40,21 @@ import picocli.CommandLine.Option;
         description = "Checks this node, builds the image if needed, and replaces the container if there is one. To run"
                 + " without Docker, use 'corelink serve'.",
         footer = {"sudo corelink start", "corelink start --port 8443 --no-gpu"})
-final class StartCommand extends HostCommand {
+sealed class StartCommand extends HostCommand permits RestartCommand {
     @Mixin
     private final ContainerOptions container = new ContainerOptions();
 
     @Mixin
-    private final ConsoleOptions console = new ConsoleOptions();
+    final ConsoleOptions console = new ConsoleOptions();
 
     @Mixin
     private final ImageOptions image = new ImageOptions();
 
     @Option(names = "--yes", description = "Replace an existing container named corelink without asking.")
     private boolean yes;
+
+    @Option(names = "--regen-cert", description = "First create a new key and certificate for this node.")
+    private boolean regenCert;
 
     @Override
     void check(Host host) throws IOException {
@@ -58,12 +63,20 @@ final class StartCommand extends HostCommand {
 
     @Override
     ExitCode run(CommandContext context)
-            throws IOException, StoreException, StartException, DockerException, InterruptedException {
+            throws IOException, StoreException, StartException, DockerException, JoinException, InterruptedException {
+        return context.refusesInContainer("restart")
+                ? ExitCode.PREREQUISITE_MISSING
+                : start(context, context.names(), List.of());
+    }
+
+    /** @param proxies see {@link ContainerSwap#start} */
+    final ExitCode start(CommandContext context, HostNames names, List<String> proxies)
+            throws IOException, StoreException, StartException, DockerException, JoinException, InterruptedException {
         Terminal terminal = context.terminal();
         Host host = context.host();
         Docker docker = context.docker();
         Optional<SiteCertificate> site = console.certificate().read();
-        if (context.refusesInContainer("restart") || isBlocked(context)) {
+        if (isBlocked(context)) {
             return ExitCode.PREREQUISITE_MISSING;
         }
         // Before the question and the build, which takes minutes.
@@ -76,32 +89,49 @@ final class StartCommand extends HostCommand {
         if (build.isEmpty() || !provideImage(context, build.get())) {
             return ExitCode.FAILED;
         }
-        HostNames names = context.names();
-        renew(context, store, names);
-        NodeCertificate certificate = store.ensure(names);
+        NodeCertificate certificate = provideCertificate(context, store, names);
         console.certificate().copy(store, names);
         requireKeys(console.settings().gossip().mode(), store.groupKeys(names));
         Path data = dataFolder(context, store, names, build.get().image(), replaced);
-        docker.start(spec(context, build.get().image(), names, certificate, data), replaced);
-        if (!new ConsoleWait(terminal, host, docker)
-                .isServed(container.port, certificate.ca().file())) {
-            return ExitCode.FAILED;
+        try (ContainerSwap swap = new ContainerSwap(docker, terminal::printError)) {
+            swap.start(spec(context, build.get().image(), names, certificate, data), replaced, proxies);
+            if (!new ConsoleWait(terminal, host, docker)
+                    .isServed(container.port, certificate.ca().file(), replaced.isEmpty())) {
+                return ExitCode.FAILED;
+            }
+            swap.confirm();
         }
-        new ConsoleAddresses(terminal, console.settings().access(), site)
-                .print(
-                        names.attachedTo(host.reachableAttachments()),
-                        container.port,
-                        certificate,
-                        host.clock().instant());
+        if (printsDetails(terminal)) {
+            new ConsoleAddresses(terminal, console.settings().access(), site)
+                    .print(
+                            names.attachedTo(host.reachableAttachments()),
+                            container.port,
+                            certificate,
+                            host.clock().instant());
+        } else if (certificate.reminder() != null) {
+            terminal.printError(certificate.reminder());
+        }
         console.gossip().reportUnusedInterfaces(host, terminal);
         console.saveIfAsked(this, context);
-        terminal.print("Sign in with your Linux account. No password? Run 'corelink login' for a sign-in link.");
-        terminal.print("To stop CoreLink, run 'corelink stop'.");
+        new RenewalAdvice(context, store, names).print(certificate, site);
+        printResult(terminal);
         return ExitCode.DONE;
     }
 
+    boolean printsDetails(Terminal terminal) {
+        return true;
+    }
+
+    void printResult(Terminal terminal) {
+        terminal.printProgress(
+                "A job queue for all users, which also survives a reboot, needs the service. To switch, run 'corelink"
+                        + " stop', then 'corelink setup'.");
+        terminal.print("Sign in with your Linux account. No password? Run 'corelink login' for a sign-in link.");
+        terminal.print("To stop CoreLink, run 'corelink stop'.");
+    }
+
     /** Uses the loaded image of this release unless a base is chosen, or builds one. False, with a message, if it cannot run. */
-    private static boolean provideImage(CommandContext context, ImageBuild build)
+    private boolean provideImage(CommandContext context, ImageBuild build)
             throws DockerException, IOException, InterruptedException {
         Docker docker = context.docker();
         Optional<String> loaded =
@@ -109,6 +139,9 @@ final class StartCommand extends HostCommand {
         if (loaded.isEmpty()) {
             if (!docker.hasImage(build)) {
                 BuildCommand.build(context, build);
+                if (printsDetails(context.terminal())) {
+                    context.terminal().print("Built " + build.image() + ".");
+                }
             }
         } else if (loaded.get().equals(ImageBuild.architecture())) {
             context.terminal().printProgress("Using the loaded image " + build.image());
@@ -153,20 +186,42 @@ final class StartCommand extends HostCommand {
         }
     }
 
-    /** Renews keys and certificate of a joined node. After a failure, the present ones are used. */
-    private static void renew(CommandContext context, CertificateStore store, HostNames names) throws StoreException {
+    /** A joined node that can't reach its CA keeps its present keys and certificate, unless a new one was requested. */
+    private NodeCertificate provideCertificate(CommandContext context, CertificateStore store, HostNames names)
+            throws StoreException, JoinException {
         try {
-            new Reenrolment(store, context.host().clock()).renew(names, null);
+            boolean hasJoined = new Reenrolment(store, context.host().clock())
+                    .renew(names, regenCert ? "requested" : null)
+                    .isPresent();
+            return store.ensureForContainer(names, regenCert && !hasJoined);
         } catch (JoinException e) {
+            if (regenCert) {
+                throw e;
+            }
             context.terminal().printError(e.getMessage());
+            return store.ensure(names);
         }
     }
 
-    private boolean isBlocked(CommandContext context) throws InterruptedException {
+    private boolean isBlocked(CommandContext context) throws DockerException, InterruptedException {
         Requirements requirements =
                 container.requirements(console.settings().gossip().port());
-        List<Finding> findings =
-                Prerequisites.forContainer(context.host().facts(requirements, context.runner()), requirements);
+        List<Finding> findings = new ArrayList<>(
+                Prerequisites.forContainer(context.host().facts(requirements, context.runner()), requirements));
+        // The present container's faults end with it, and it frees its ports. If another program has one after all, it
+        // comes back.
+        findings.removeIf(finding -> finding.subject().equals(Finding.CONTAINER));
+        List<Finding> failures = findings.stream()
+                .filter(finding -> finding.severity() == Severity.FAIL)
+                .toList();
+        if (!failures.isEmpty()
+                && failures.stream().allMatch(finding -> finding.subject().startsWith(Finding.PORT))) {
+            context.docker().state().filter(ContainerState::running).ifPresent(present -> {
+                boolean isNewPort = present.port() != null && present.port() != container.port;
+                findings.removeIf(finding -> failures.contains(finding)
+                        && !(isNewPort && finding.subject().endsWith("TCP " + container.port)));
+            });
+        }
         findings.stream()
                 .filter(finding -> finding.severity() != Severity.OK)
                 .forEach(finding -> context.terminal()

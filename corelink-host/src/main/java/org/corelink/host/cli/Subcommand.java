@@ -27,7 +27,7 @@ enum Subcommand {
 
     START("start", Group.CONTAINER, "Start CoreLink in a container, now and at every boot", StartCommand::new),
     STOP("stop", Group.CONTAINER, "Stop the container", StopCommand::new),
-    RESTART("restart", Group.CONTAINER, "Restart the container and wait until it's ready", RestartCommand::new),
+    RESTART("restart", Group.CONTAINER, "Restart the container with the current build", RestartCommand::new),
 
     LOGS_FOLLOW("logs-follow", Group.CONTAINER, "Follow the container's log until Ctrl-C", () -> new LogsCommand(true)),
     BUILD("build", Group.CONTAINER, "Build the container image", BuildCommand::new),

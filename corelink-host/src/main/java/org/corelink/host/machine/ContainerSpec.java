@@ -34,19 +34,6 @@ public record ContainerSpec(
         GpuAccess gpus,
         ConsoleSettings settings,
         Optional<Path> cloneCommand) {
-    /** For a host that has {@code corelink} on its PATH, rather than in a clone. */
-    public ContainerSpec(
-            String image,
-            int uid,
-            Path certificates,
-            Path data,
-            String hostName,
-            int port,
-            GpuAccess gpus,
-            ConsoleSettings settings) {
-        this(image, uid, certificates, data, hostName, port, gpus, settings, Optional.empty());
-    }
-
     public static final String NAME = "corelink";
 
     /** Whose GPUs the console reads. */
@@ -68,7 +55,7 @@ public record ContainerSpec(
      * Variables for the messages of alerts. Docker takes their values from the environment of the command, so that a password is
      * not among its arguments, and leaves out those that are not set.
      */
-    private static final List<String> PROXIES = Stream.of("https_proxy", "http_proxy", "all_proxy", "no_proxy")
+    static final List<String> PROXIES = Stream.of("https_proxy", "http_proxy", "all_proxy", "no_proxy")
             .flatMap(name -> Stream.of(name, name.toUpperCase(Locale.ROOT)))
             .toList();
 
@@ -91,6 +78,11 @@ public record ContainerSpec(
 
     /** The arguments of {@code docker} that create and start the container. */
     public List<String> runArguments() {
+        return runArguments(
+                PROXIES.stream().flatMap(name -> Stream.of("--env", name)).toList());
+    }
+
+    List<String> runArguments(List<String> proxyOptions) {
         List<String> argv = new ArrayList<>(List.of("run", "--detach", "--name", NAME));
         // Multicast, the network links and the time service are only available in the network of the host.
         argv.addAll(List.of("--network", "host"));
@@ -109,7 +101,14 @@ public record ContainerSpec(
         argv.addAll(List.of("--restart", "unless-stopped", "--stop-timeout", "10"));
         argv.addAll(List.of("--log-driver", "json-file", "--log-opt", "max-size=10m", "--log-opt", "max-file=3"));
         environment().forEach((name, value) -> argv.addAll(List.of("--env", name + "=" + value)));
-        PROXIES.forEach(name -> argv.addAll(List.of("--env", name)));
+        argv.addAll(proxyOptions);
+        settings.access()
+                .certificate()
+                .ifPresent(files -> argv.addAll(List.of(
+                        "--label",
+                        ContainerSettings.SITE_CERTIFICATE + "=" + files.certificate(),
+                        "--label",
+                        ContainerSettings.SITE_KEY + "=" + files.privateKey())));
         argv.add(image);
         return List.copyOf(argv);
     }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.ImageBuild.ImageLabels;
 import org.corelink.node.exec.Command;
@@ -130,20 +131,22 @@ public final class Docker {
         }
     }
 
-    /**
-     * Creates and starts the container.
-     *
-     * @param replaced the container that may be removed for it. Docker refuses if another one has taken the name since
-     * @throws DockerException if that fails
-     */
-    public void start(ContainerSpec spec, Optional<ContainerState> replaced)
-            throws DockerException, InterruptedException {
-        if (replaced.isPresent()
-                && state().map(ContainerState::identity).equals(replaced.map(ContainerState::identity))) {
-            stop();
-            require(run(STOP_TIME, "container", "rm", "--force", name()));
-        }
-        requireStarted(runner.run(new Command(withProgram(spec.runArguments()), START_TIME)));
+    public ContainerSettings settings() throws DockerException, InterruptedException {
+        ProgramResult result = run(QUERY_TIME, "container", "inspect", "--format", ContainerSettings.FORMAT, name());
+        require(result);
+        return ContainerSettings.parse(result.text());
+    }
+
+    /** Creates and starts the container, with the arguments of a {@link ContainerSpec}. */
+    void create(List<String> arguments) throws DockerException, InterruptedException {
+        requireStarted(runner.run(new Command(withProgram(arguments), START_TIME)));
+    }
+
+    /** Runs {@code docker container} with these arguments. */
+    void container(String... arguments) throws DockerException, InterruptedException {
+        require(run(
+                START_TIME,
+                Stream.concat(Stream.of("container"), Stream.of(arguments)).toArray(String[]::new)));
     }
 
     /**

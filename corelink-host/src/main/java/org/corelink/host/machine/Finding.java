@@ -11,6 +11,12 @@ import java.util.List;
  * @param fix commands that fix the problem, to be run as root in this order; empty if there are none
  */
 public record Finding(Severity severity, String subject, String text, String advice, List<List<String>> fix) {
+    /** The subject of findings about the running container. */
+    public static final String CONTAINER = "Container";
+
+    /** Starts the subject of findings about a port. */
+    public static final String PORT = "Port ";
+
     /** Whether CoreLink can run with this result. */
     public enum Severity {
         OK,

@@ -35,10 +35,10 @@ final class GpuFindings {
         }
         @Nullable ProgramResult inside = facts.docker().containerGpus();
         if (inside instanceof ProgramResult.TimedOut) {
-            findings.add(Finding.warn("Container", inside.failure() + ".", BUSY));
+            findings.add(Finding.warn(Finding.CONTAINER, inside.failure() + ".", BUSY));
         } else if (inside != null && !inside.isSuccess() && facts.gpus().list().isSuccess()) {
             findings.add(Finding.fail(
-                    "Container",
+                    Finding.CONTAINER,
                     "The container lost access to its GPUs. This often happens after 'systemctl daemon-reload'.",
                     "Run 'corelink restart'. To prevent this, use CDI or set \"exec-opts\":"
                             + " [\"native.cgroupdriver=cgroupfs\"] in /etc/docker/daemon.json"));

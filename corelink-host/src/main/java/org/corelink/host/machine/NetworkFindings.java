@@ -44,7 +44,7 @@ final class NetworkFindings {
     /** {@code isSlow}: the program on the console's port has not answered in time, so it is unknown whether it is CoreLink. */
     private static Finding port(
             String port, @Nullable String owner, boolean isCoreLink, boolean isSlow, String option) {
-        String subject = "Port " + port;
+        String subject = Finding.PORT + port;
         if (owner == null) {
             return Finding.ok(subject, "free");
         }

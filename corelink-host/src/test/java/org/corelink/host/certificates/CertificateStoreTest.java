@@ -22,6 +22,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.corelink.host.certificates.CertificateStore.FileOwners;
 import org.corelink.host.certificates.CertificateStore.StoreException;
+import org.corelink.shared.tls.CaTrust.PemCertificate;
 import org.corelink.testing.NeedsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -331,5 +332,52 @@ class CertificateStoreTest {
     private CertificateStore storeAfter(Duration time) {
         InstantSource clock = Hosts.clockAfter(time);
         return new CertificateStore(folder(), new CertificateAuthority(Hosts.RANDOM), clock, FileOwners.OF_PROCESS);
+    }
+
+    private static long validDays(NodeCertificate certificate) throws Exception {
+        X509Certificate node = PemCertificate.read(certificate.chain());
+        return Duration.between(
+                        node.getNotBefore().toInstant(), node.getNotAfter().toInstant())
+                .toDays();
+    }
+
+    @Test
+    void containerHasTwoYearsLeftAfterEachStartAndOtherServersKeepNinetyDays() throws Exception {
+        store().ensure(Hosts.ALPHA);
+        assertThat(validDays(store().reissue(Hosts.ALPHA))).isEqualTo(90);
+        assertThat(validDays(store().ensureForContainer(Hosts.ALPHA, false))).isBetween(731L, 824L);
+        assertThat(validDays(store().reissue(Hosts.ALPHA))).isBetween(731L, 824L);
+        assertThat(storeAfter(Duration.ofDays(80))
+                        .ensureForContainer(Hosts.ALPHA, false)
+                        .reason())
+                .isNull();
+        assertThat(storeAfter(Duration.ofDays(91))
+                        .ensureForContainer(Hosts.ALPHA, false)
+                        .reason())
+                .contains("two years");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rwx------", "rwxr-xr-x", "rwxrwxr-x"})
+    void filesOfThePythonVersionStayBesideANewCa(String mode) throws Exception {
+        List<String> names = List.of("ca/ca.pem", "ca/ca-key.pem", "nodes/alpha/cert.pem");
+        for (String name : names) {
+            Files.setPosixFilePermissions(
+                    Files.createDirectories(folder().resolve(name).getParent()), PosixFilePermissions.fromString(mode));
+            Files.writeString(folder().resolve(name), name);
+        }
+        Files.setPosixFilePermissions(folder(), PosixFilePermissions.fromString(mode));
+        assertThat(store().ca(Hosts.ALPHA)).isEmpty();
+        NodeCertificate first = store().ensureForContainer(Hosts.ALPHA, false);
+        assertThat(first.reminder()).contains("ca.pem", "Browsers need the new CA certificate");
+        NodeCertificate later = storeAfter(Duration.ofDays(40)).reissue(Hosts.ALPHA);
+        assertThat(later.ca()).isEqualTo(first.ca());
+        assertThat(later.reminder()).isNull();
+        names.forEach(name -> assertThat(folder().resolve(name)).hasContent(name));
+
+        Files.delete(first.ca().file());
+        assertThatThrownBy(() -> store().ensure(Hosts.ALPHA))
+                .as("a damaged CA is never replaced")
+                .hasMessageContaining("ca.crt");
     }
 }

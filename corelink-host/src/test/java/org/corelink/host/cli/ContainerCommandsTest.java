@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.host.machine.FixedFacts;
 import org.corelink.host.machine.ImageBuild;
 import org.corelink.host.machine.RecordingRunner;
 import org.corelink.node.exec.ProgramRunner;
 import org.corelink.server.Version;
+import org.corelink.shared.tls.CaTrust.PemCertificate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,7 +108,7 @@ class ContainerCommandsTest {
         run("--start");
         assertThat(runner.commands.stream().filter(line -> line.matches("docker (container (stop|rm)|run) .*")))
                 .extracting(line -> line.replaceFirst("( corelink| --detach).*", ""))
-                .containsExactly("docker container stop", "docker container rm --force", "docker run");
+                .containsExactly("docker container stop", "docker run", "docker container rm --force");
     }
 
     private List<String> changes() {
@@ -222,7 +226,12 @@ class ContainerCommandsTest {
     void containerThatFailsAgainAndAgainIsEnded() {
         runner.answer("docker container inspect", RUNNING.replaceFirst("0 0\n$", "1 2\n"));
         assertThat(run("--start")).isEqualTo(ExitCode.FAILED);
-        assertThat(runner.commands.getLast()).isEqualTo("docker container stop corelink");
+        assertThat(runner.commands)
+                .containsSubsequence(
+                        "docker container stop corelink",
+                        "docker container rm --force corelink",
+                        "docker container rename corelink-previous- corelink",
+                        "docker container start corelink");
     }
 
     @Test
@@ -380,5 +389,76 @@ class ContainerCommandsTest {
 
     private ExitCode run(Host host, String... arguments) {
         return new CommandLineInterface(terminal, host, new RecordingStarter(), runner).run(arguments);
+    }
+
+    /** Lets Docker report the container that the last {@code docker run} has created. */
+    private String adoptLastRun() {
+        String line = runner.commandsOf("docker run").getLast();
+        String variables = Stream.of(line.split(" --env ", -1))
+                .filter(part -> part.startsWith("CORELINK_"))
+                .collect(Collectors.joining("\n"));
+        runner.answer(
+                "docker container inspect",
+                RUNNING.replace(
+                        "CORELINK_PORT=8443",
+                        variables + "\nmount /certificates "
+                                + line.replaceFirst(".*source=(.*),target=/certificates.*", "$1")));
+        return line;
+    }
+
+    @Test
+    void restartKeepsEverySettingThatIsNotGiven() throws Exception {
+        Path data = home.resolve("other");
+        assertThat(run(
+                        "start",
+                        "--no-gpu",
+                        "--port=9000",
+                        "--data=" + data,
+                        "--hostname=beta",
+                        "--domain=lab.example.org",
+                        "--site-name=Lab $1, east",
+                        "--label=a=b",
+                        "--label=rack=r3",
+                        "--idle-limit=5",
+                        "--people=no",
+                        "--path=/gpu",
+                        "--energy-price=0.30EUR"))
+                .isEqualTo(ExitCode.DONE);
+        String first = adoptLastRun();
+        assertThat(run("--restart")).isEqualTo(ExitCode.DONE);
+        assertThat(run("restart", "--port", "443", "--regen-cert")).isEqualTo(ExitCode.DONE);
+        assertThat(runner.commandsOf("docker run"))
+                .containsExactly(first, first, first.replace("PORT=9000", "PORT=443"));
+        assertThat(PemCertificate.read(data.resolve("nodes/beta/current/node.crt"))
+                        .getSubjectAlternativeNames())
+                .contains(List.of(2, "beta.lab.example.org"));
+        assertThat(home.resolve(".corelink")).doesNotExist();
+        run("restart", "--no-gpu=false");
+        assertThat(runner.commandsOf("docker run").getLast()).contains("--gpus all");
+    }
+
+    @Test
+    void restartNamesOnlyTheSettingsOfAFileThatItDoesNotApply() throws Exception {
+        run("start", "--port=9000", "--label=a=b", "--save");
+        adoptLastRun();
+        Files.writeString(home.resolve(".corelink/corelink.conf"), "site-name = New lab\n", StandardOpenOption.APPEND);
+        terminal.results.clear();
+        assertThat(run("restart")).isEqualTo(ExitCode.DONE);
+        assertThat(terminal.allProblems()).containsOnlyOnce("Keeping").contains("restart --site-name='New lab'");
+        assertThat(terminal.results).containsExactly("Restarted CoreLink.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--start --regen-cert", "--regen-cert --start", "start --regen-cert", "container start --regen-cert"})
+    void startCanCreateANewCertificate(String line) throws Exception {
+        Path key = home.resolve(".corelink/nodes/alpha/current/node.key");
+        run("start");
+        String before = Files.readString(key);
+        run("start");
+        assertThat(key).hasContent(before);
+        assertThat(run(line.split(" ", -1))).isEqualTo(ExitCode.DONE);
+        assertThat(key).content().isNotEqualTo(before);
+        assertThat(runner.commandsOf("docker run")).hasSize(3);
+        assertThat(terminal.allProblems()).contains("corelink setup").doesNotContain("agent");
     }
 }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.corelink.host.machine.ContainerSpec.GpuAccess;
@@ -100,7 +101,8 @@ class ContainerSpecTest {
                 "ws1",
                 443,
                 GpuAccess.NONE,
-                ConsoleSettings.fromEnvironment(new Variables(Map.of())));
+                ConsoleSettings.fromEnvironment(new Variables(Map.of())),
+                Optional.empty());
         assertThat(spec.runArguments())
                 .contains(
                         "type=bind,\"source=/home/Jörg, \"\"lab\"\"/nodes\",target=/certificates,readonly",
@@ -121,6 +123,7 @@ class ContainerSpecTest {
                 "ws1",
                 443,
                 gpus,
-                ConsoleSettings.fromEnvironment(new Variables(options)));
+                ConsoleSettings.fromEnvironment(new Variables(options)),
+                Optional.empty());
     }
 }

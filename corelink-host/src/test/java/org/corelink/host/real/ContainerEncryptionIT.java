@@ -76,6 +76,11 @@ class ContainerEncryptionIT {
 
         assertThat(gpu1.run(SERVICE_PID)).isEqualTo(servicePid);
         gpu1.run("systemctl stop corelink");
+        String advice = gpu2.run("corelink restart 2>&1");
+        assertThat(advice).containsPattern("certificate is valid until 2[0-9-]{9}\\.");
+        assertThat(gpu2.tryAs("root", "timeout 20 " + SetupLab.after("on the host:", advice))
+                        .output())
+                .contains("Renewing this node's keys");
         gpu2.run("docker restart corelink");
         await(() -> assertThat(gpu2.run("corelink status --json")).contains(ENCRYPTED));
     }
