@@ -38,7 +38,7 @@ final class RestartCommand extends StartCommand {
     }
 
     @Override
-    ExitCode run(CommandContext context)
+    ExitCode runAlone(CommandContext context)
             throws IOException, StoreException, StartException, DockerException, JoinException, InterruptedException {
         if (context.refusesInContainer("restart")) {
             return ExitCode.FAILED;
@@ -63,6 +63,10 @@ final class RestartCommand extends StartCommand {
                     .printError("Nothing was changed. Correct that option, or choose all settings again with 'corelink"
                             + " start'.");
             return ExitCode.USAGE;
+        }
+        if (found.get().gpus() && container.noGpu && !yes && !own.terminal().confirm(JOBS_WITHOUT_GPUS + " Go on?")) {
+            own.terminal().printError(JOBS_WITHOUT_GPUS + " Nothing was changed. To go on, add --yes.");
+            return ExitCode.FAILED;
         }
         HostNames names = own.names();
         return start(
@@ -119,10 +123,6 @@ final class RestartCommand extends StartCommand {
                                     + ", run: corelink restart " + name + "=" + ShellWord.of(setting.argument())));
         }
         option.setValue(value);
-    }
-
-    private boolean isGiven(String option) {
-        return spec.commandLine().getParseResult().hasMatchedOption(option);
     }
 
     private boolean hasChanges() {

@@ -1,10 +1,18 @@
 package org.corelink.host.cli;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.feature.terminal.ServerFacts.Launch;
 import org.corelink.gossip.Mode;
 import org.corelink.host.certificates.CertificateStore;
@@ -23,12 +31,17 @@ import org.corelink.host.machine.Docker;
 import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.machine.Finding;
 import org.corelink.host.machine.Finding.Severity;
+import org.corelink.host.machine.HostFacts;
 import org.corelink.host.machine.ImageBuild;
 import org.corelink.host.machine.OldVolume;
 import org.corelink.host.machine.Prerequisites;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.node.gpu.host.GpuVendor;
+import org.corelink.server.config.ConsoleSettings;
+import org.corelink.server.config.OptionRecord;
+import org.corelink.shared.PrivateFile;
+import org.corelink.shared.RegularFile;
 import org.corelink.shared.StartException;
 import org.corelink.shared.tls.SiteCertificate;
 import picocli.CommandLine.Command;
@@ -41,8 +54,12 @@ import picocli.CommandLine.Option;
                 + " without Docker, use 'corelink serve'.",
         footer = {"sudo corelink start", "corelink start --port 8443 --no-gpu"})
 sealed class StartCommand extends HostCommand permits RestartCommand {
+    static final String JOBS_WITHOUT_GPUS =
+            "With --no-gpu, the container can't see the host's processes. It loses queued jobs, and track of running"
+                    + " ones.";
+
     @Mixin
-    private final ContainerOptions container = new ContainerOptions();
+    final ContainerOptions container = new ContainerOptions();
 
     @Mixin
     final ConsoleOptions console = new ConsoleOptions();
@@ -51,7 +68,7 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
     private final ImageOptions image = new ImageOptions();
 
     @Option(names = "--yes", description = "Replace an existing container named corelink without asking.")
-    private boolean yes;
+    boolean yes;
 
     @Option(names = "--regen-cert", description = "First create a new key and certificate for this node.")
     private boolean regenCert;
@@ -62,7 +79,29 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
     }
 
     @Override
-    ExitCode run(CommandContext context)
+    final ExitCode run(CommandContext context)
+            throws IOException, StoreException, StartException, DockerException, JoinException, InterruptedException {
+        // Two commands at once would remove each other's containers. A home can be shared by several hosts.
+        Path file = context.folder()
+                .resolve(".container-"
+                        + CertificateStore.fileName(context.localNames().name()) + ".lock");
+        if (!Files.isWritable(context.folder())) {
+            return runAlone(context);
+        }
+        try (FileChannel lock = FileChannel.open(
+                RegularFile.requireOrMissing(file),
+                Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS),
+                PrivateFile.OWNER_ONLY)) {
+            PrivateFile.giveToOwnerOfFolder(file);
+            if (lock.tryLock() == null) {
+                context.terminal().printProgress("Waiting for another start or restart to finish...");
+                lock.lock();
+            }
+            return runAlone(context);
+        }
+    }
+
+    ExitCode runAlone(CommandContext context)
             throws IOException, StoreException, StartException, DockerException, JoinException, InterruptedException {
         return context.refusesInContainer("restart")
                 ? ExitCode.PREREQUISITE_MISSING
@@ -84,6 +123,10 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
         Optional<ContainerState> replaced = docker.state();
         if (replaced.isPresent() && !yes && !new ContainerConsent(context).allowsReplacing(replaced.get())) {
             return ExitCode.FAILED;
+        }
+        if (replaced.filter(present -> present.origin() == ContainerState.Origin.START)
+                .isPresent()) {
+            warnOfChanges(context, replaced.get());
         }
         Optional<ImageBuild> build = image.build(context);
         if (build.isEmpty() || !provideImage(context, build.get())) {
@@ -108,8 +151,10 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
                             container.port,
                             certificate,
                             host.clock().instant());
-        } else if (certificate.reminder() != null) {
-            terminal.printError(certificate.reminder());
+        } else {
+            terminal.printProgress(
+                    VERSION + " is running" + (certificate.reason() == null ? "." : " with a new certificate."));
+            Optional.ofNullable(certificate.reminder()).ifPresent(terminal::printError);
         }
         console.gossip().reportUnusedInterfaces(host, terminal);
         console.saveIfAsked(this, context);
@@ -118,14 +163,44 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
         return ExitCode.DONE;
     }
 
+    /** Names what the new container loses, although no option has asked for that. */
+    private void warnOfChanges(CommandContext context, ContainerState present)
+            throws DockerException, InterruptedException {
+        Map<String, String> before = context.docker().settings().values();
+        Map<String, String> after = console.settings().toEnvironment();
+        String dropped = Stream.concat(
+                        Stream.of("--port").filter(_ -> present.port() != null && present.port() != container.port),
+                        OptionRecord.options(ConsoleSettings.class)
+                                .filter(option -> before.containsKey(option.variable())
+                                        && (option.type() == Path.class
+                                                ? !after.containsKey(option.variable())
+                                                : !before.get(option.variable()).equals(after.get(option.variable()))))
+                                .map(option -> option.declaration().name()))
+                .filter(name -> !isGiven(name)
+                        && context.settings().of(name.substring(2)).isEmpty())
+                .collect(Collectors.joining(", "));
+        if (!dropped.isEmpty()) {
+            context.terminal()
+                    .printError("These options go back to their defaults: " + dropped
+                            + ". To keep them, press Ctrl-C and use 'corelink restart'.");
+        }
+        if (present.gpus() && container.noGpu) {
+            context.terminal().printError(JOBS_WITHOUT_GPUS);
+        }
+    }
+
+    final boolean isGiven(String option) {
+        return spec.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
     boolean printsDetails(Terminal terminal) {
         return true;
     }
 
     void printResult(Terminal terminal) {
         terminal.printProgress(
-                "A job queue for all users, which also survives a reboot, needs the service. To switch, run 'corelink"
-                        + " stop', then 'corelink setup'.");
+                "A job queue for all users, which also survives a reboot, needs the service. 'corelink setup' installs"
+                        + " it.");
         terminal.print("Sign in with your Linux account. No password? Run 'corelink login' for a sign-in link.");
         terminal.print("To stop CoreLink, run 'corelink stop'.");
     }
@@ -206,16 +281,16 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
     private boolean isBlocked(CommandContext context) throws DockerException, InterruptedException {
         Requirements requirements =
                 container.requirements(console.settings().gossip().port());
-        List<Finding> findings = new ArrayList<>(
-                Prerequisites.forContainer(context.host().facts(requirements, context.runner()), requirements));
+        HostFacts facts = context.host().facts(requirements, context.runner());
+        List<Finding> findings = new ArrayList<>(Prerequisites.forContainer(facts, requirements));
         // The present container's faults end with it, and it frees its ports. If another program has one after all, it
         // comes back.
         findings.removeIf(finding -> finding.subject().equals(Finding.CONTAINER));
         List<Finding> failures = findings.stream()
-                .filter(finding -> finding.severity() == Severity.FAIL)
+                .filter(finding ->
+                        finding.severity() == Severity.FAIL && finding.subject().startsWith(Finding.PORT))
                 .toList();
-        if (!failures.isEmpty()
-                && failures.stream().allMatch(finding -> finding.subject().startsWith(Finding.PORT))) {
+        if (!failures.isEmpty() && facts.docker().isAnswering()) {
             context.docker().state().filter(ContainerState::running).ifPresent(present -> {
                 boolean isNewPort = present.port() != null && present.port() != container.port;
                 findings.removeIf(finding -> failures.contains(finding)

@@ -81,7 +81,7 @@ public record HostFacts(
         }
 
         /** Some clients exit with 0 and print nothing without a daemon. A daemon without a version still has runtimes. */
-        boolean isAnswering() {
+        public boolean isAnswering() {
             return version.isSuccess()
                     && (!version.text().isEmpty()
                             || (runtimes.isSuccess() && !runtimes.text().isEmpty()));

@@ -446,6 +446,10 @@ class ContainerCommandsTest {
         assertThat(run("restart")).isEqualTo(ExitCode.DONE);
         assertThat(terminal.allProblems()).containsOnlyOnce("Keeping").contains("restart --site-name='New lab'");
         assertThat(terminal.results).containsExactly("Restarted CoreLink.");
+        assertThat(terminal.allProblems()).doesNotContain("--label");
+        Files.delete(home.resolve(".corelink/corelink.conf"));
+        run("start");
+        assertThat(terminal.allProblems()).contains("back to their defaults: --port, --label.");
     }
 
     @ParameterizedTest

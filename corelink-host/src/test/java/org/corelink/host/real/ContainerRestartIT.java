@@ -94,6 +94,8 @@ class ContainerRestartIT {
         Map<String, String> failures = new TreeMap<>(Map.of(
                 "broken/bin/corelink --restart --port 9443",
                 "no start",
+                "corelink --restart --no-gpu",
+                "loses queued jobs",
                 "corelink --restart --interface eht0",
                 "no network interface",
                 "corelink --restart --base-image localhost/missing",
@@ -114,7 +116,8 @@ class ContainerRestartIT {
     @Test
     @Order(3)
     void everyJobFinishesOnceAfterAChangeOfThePort() throws IOException {
-        assertThat(anna("corelink --restart --port 9443")).contains("https://localhost:9443/");
+        assertThat(anna("corelink --restart & corelink --restart --port 9443 && wait $!"))
+                .contains("https://localhost:9443/");
         assertThat(anna("touch go; corelink wait $(cat ids)").lines()).hasSize(JOBS);
         assertThat(anna("cat starts").lines()).hasSize(JOBS).doesNotHaveDuplicates();
     }
