@@ -311,8 +311,7 @@ class JobFileIT {
 
         assertThat(node.as(ANNA, "corelink logs -f " + ids.get(0) + " 2>/dev/null"))
                 .isEqualTo("new\n0");
-        assertThat(node.as(ANNA, "corelink logs -f " + ids.get(1) + "; corelink wait " + ids.get(1)))
-                .contains("Can't enter the job's directory", "failed: exit code 1");
+        eventually(() -> assertThat(node.field(ids.get(1), "note")).contains("waiting for the directory", "deleted"));
     }
 
     @Test
@@ -457,7 +456,7 @@ class JobFileIT {
 
     @Test
     void serverStatesItsVersionAndRefusesWhatItDoesNotKnow() throws Exception {
-        assertThat(request(BEN, "request=fly")).matches("server 3 \\S+\nend 4 .*doesn't know the request \"fly\".*\n0");
+        assertThat(request(BEN, "request=fly")).matches("server 4 \\S+\nend 4 .*doesn't know the request \"fly\".*\n0");
         assertThat(request(BEN, "request=run priority=9")).contains("end 4 ", "doesn't know the field \"priority\"");
         assertThat(request(BEN, "request=exit code=1 code=2")).contains("end 2 ", "twice");
         assertThat(request(BEN, "request=runner")).contains("end 1 ", "gets no jobs");

@@ -18,10 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param failure null unless its log names a cause
  * @param crash the first of its GPU programs that crashed; null for none
  * @param conflicts they stay when they're over
+ * @param waiting null unless it is queued on a node of 0.03.2 or later
  */
 public record JobFindings(
-        @Nullable FailureCause failure, @Nullable Crash crash, List<Conflict> conflicts) {
-    public static final JobFindings NONE = new JobFindings(null, null, List.of());
+        @Nullable FailureCause failure,
+        @Nullable Crash crash,
+        List<Conflict> conflicts,
+        @Nullable WaitReason waiting) {
+    public static final JobFindings NONE = new JobFindings(null, null, List.of(), null);
 
     /** A record must fit into one packet. */
     private static final int MAX_CONFLICTS = 4;
@@ -96,12 +100,12 @@ public record JobFindings(
     }
 
     public JobFindings with(@Nullable FailureCause other) {
-        return new JobFindings(other, crash, conflicts);
+        return new JobFindings(other, crash, conflicts, waiting);
     }
 
     /** The first crash stays. */
     public JobFindings with(Crash other) {
-        return crash == null ? new JobFindings(failure, other, conflicts) : this;
+        return crash == null ? new JobFindings(failure, other, conflicts, waiting) : this;
     }
 
     /** Each GPU has one conflict, which keeps the first user that it names. */
@@ -111,6 +115,6 @@ public record JobFindings(
         if (all.stream().noneMatch(each -> each.gpu == other.gpu)) {
             all.add(other);
         }
-        return new JobFindings(failure, crash, all);
+        return new JobFindings(failure, crash, all, waiting);
     }
 }

@@ -140,6 +140,10 @@ public record JobRecord(
             return PrintableText.isPrintable(text, maxLength) ? text : PrintableText.clean(text, maxLength);
         }
 
+        public JobCommand withFile(String other) {
+            return new JobCommand(line, directory, log, other, note, logEnd, omittedVariables);
+        }
+
         public JobCommand withNote(String other) {
             return new JobCommand(line, directory, log, file, other, logEnd, omittedVariables);
         }
@@ -147,6 +151,14 @@ public record JobRecord(
         public JobCommand withLogEnd(String text) {
             return new JobCommand(line, directory, log, file, note, text, omittedVariables);
         }
+    }
+
+    /** Whether it's this user's job with that file. */
+    public boolean hasFile(String user, String file) {
+        return !file.isEmpty()
+                && command != null
+                && command.file.equals(file)
+                && labels.user().equals(user);
     }
 
     public boolean isOver() {

@@ -91,6 +91,12 @@ public final class JobRecordJson {
         if (failure != null) {
             json.text("failure", EnumWords.of(failure.kind())).text("exception", failure.exception());
         }
+        WaitReason waiting = findings.waiting();
+        if (waiting != null) {
+            json.text("waiting", EnumWords.of(waiting.kind()))
+                    .text("waitingFor", waiting.user())
+                    .number("waitingUntil", millis(waiting.until()));
+        }
         JobFindings.Crash crash = findings.crash();
         if (crash != null) {
             json.object(
@@ -123,7 +129,13 @@ public final class JobRecordJson {
                                         index(each, "gpu"),
                                         each.flag("intruder"),
                                         each.text("user").orElse("")))
-                                .toList());
+                                .toList(),
+                        json.text("waiting")
+                                .map(_ -> new WaitReason(
+                                        json.constant("waiting", WaitReason.Kind.OTHER),
+                                        json.text("waitingFor").orElse(""),
+                                        time(json, "waitingUntil")))
+                                .orElse(null));
     }
 
     private static void write(JsonFields json, GpuUse gpu) {

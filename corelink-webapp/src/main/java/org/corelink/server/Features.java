@@ -47,6 +47,7 @@ import org.corelink.node.HostReading;
 import org.corelink.node.machine.KernelLog;
 import org.corelink.server.config.BrowserAccess;
 import org.corelink.server.config.ServerConfig;
+import org.corelink.server.process.SleepLock;
 import org.corelink.shared.files.FolderWatch;
 import org.corelink.shared.text.CommandStyle;
 import org.corelink.ui.Feature;
@@ -93,6 +94,9 @@ record Features(List<Feature> all) {
                 node::sampleGpus);
         return new Features(Stream.of(
                         reserving,
+                        new SleepLock(() -> config.settings().keepAwake()
+                                && !config.simulation().isDemo()
+                                && recorder.filter(JobRecorder::hasRunJob).isPresent()),
                         jobs(console, config, recorder),
                         new JobLoadFeature(
                                 () -> recorder.map(JobRecorder::launchers).orElse(List.of())),

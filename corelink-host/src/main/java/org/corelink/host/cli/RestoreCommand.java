@@ -13,6 +13,7 @@ import org.corelink.host.certificates.HostNames;
 import org.corelink.host.cli.DataArchive.ArchiveException;
 import org.corelink.host.machine.HostFacts.InvokingUser;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.job.run.QueueServer;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.text.ShellWord;
 import picocli.CommandLine.Command;
@@ -69,6 +70,10 @@ final class RestoreCommand extends HostCommand {
                     + ShellWord.of(folder) + " " + ShellWord.of(folder + ".old"));
             return ExitCode.FAILED;
         }
+        // A directory is the node's latest state, while jobs have moved on since an archive was made.
+        boolean isArchive = !(isDenied
+                ? FileAccess.testAs(user.name(), "-d", source, context.runner())
+                : Files.isDirectory(source));
         // Before the folder exists, because its owner decides who owns the files.
         CertificateStore store = context.host().store(folder);
         Path parent = folder.toAbsolutePath().getParent();
@@ -91,7 +96,12 @@ final class RestoreCommand extends HostCommand {
         }
         HostNames host = context.names();
         store.setOwners(host);
-        store.dataFolder(host);
+        Path data = store.dataFolder(host);
+        if (isArchive && Files.isDirectory(data.resolve("job-records"))) {
+            PrivateFile.replace(data.resolve(QueueServer.RESTORED), new byte[0]);
+            terminal.printProgress(
+                    "Jobs that were queued in the backup won't start by themselves, and job IDs skip ahead.");
+        }
         terminal.print("Restored to " + folder + ". "
                 + (container.isPresent() ? "Now create the container with this volume." : nextStep(context)));
         terminal.print("Don't run it on the old machine as well. Two machines can't share one node identity.");

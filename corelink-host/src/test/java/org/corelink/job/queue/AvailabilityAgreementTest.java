@@ -35,6 +35,10 @@ import org.corelink.gossip.GossipStatus;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
 import org.corelink.host.terminal.RestartCheck;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.QueueOrder;
+import org.corelink.job.local.JobNumbers;
 import org.corelink.node.NodeState;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Availability.State;
@@ -113,6 +117,7 @@ class AvailabilityAgreementTest {
         private final List<Reservation> jobs = new ArrayList<>();
         private final List<Integer> free;
         private final ReservationBook book;
+        private final NodeQueue queue = new NodeQueue(QueueOrder.FAIR, "boot", new JobNumbers(), _ -> null);
         private final NodeView view;
 
         Case(int seed, Path data) {
@@ -133,7 +138,8 @@ class AvailabilityAgreementTest {
             }
             name = "seed " + seed + ": " + facts;
             free = indexes(Set::isEmpty);
-            book = new ReservationBook(data, () -> new Moment(NOW, Duration.ofHours(1)), () -> jobs, null);
+            book = new ReservationBook(data, () -> new Moment(NOW, Duration.ofHours(1)), () -> jobs);
+            book.useQueue(() -> queue.snapshot().leases(), () -> {});
             reserve(now);
             FreeGpu history = new FreeGpu();
             var _ = history.mark(before, 0);
@@ -263,13 +269,26 @@ class AvailabilityAgreementTest {
                     RunningProcess.find(ProcessHandle.current().pid()).orElseThrow();
             GpuChoice any = new GpuSearch(Query.ALL, "carla", () -> cluster(view));
             GpuRequest request = new GpuRequest(
-                    new Ticket.Command(process), "carla", "train.py", count, any, null, Duration.ofHours(1), null);
-            book.add(request);
-            book.remove(request.ticket());
+                    QueueClient.command(process), "carla", "train.py", count, any, null, Duration.ofHours(1), null);
+            Moment now = new Moment(NOW, Duration.ofHours(1));
+            queue.on(book.sample(NOW, true), now);
+            queue.on(
+                    new QueueEvent.Submit(
+                            0,
+                            request,
+                            JobLabels.of(JobLabels.Starter.RUN, "carla", "train.py", "", count),
+                            new JobCommand("", "", ""),
+                            null,
+                            false,
+                            null),
+                    now);
+            queue.snapshot()
+                    .starting()
+                    .forEach(number -> queue.on(new QueueEvent.Claim(number, "", process, null, false), now));
             book.look();
-            return book.lease(request, process)
-                    .map(lease -> lease.reservation().gpus())
-                    .orElse(List.of());
+            return queue.snapshot().leases().stream()
+                    .flatMap(lease -> lease.reservation().gpus().stream())
+                    .toList();
         }
     }
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.cluster.Quantity;
@@ -13,6 +14,7 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobSummary;
+import org.corelink.job.WaitReason;
 import org.corelink.job.WorkerActivity;
 import org.corelink.node.JobTitle;
 import org.corelink.node.LegacyText;
@@ -229,5 +231,20 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
                 .average()
                 .orElse(-1);
         return mean < 0 ? null : (Integer) (int) Math.round(mean);
+    }
+
+    /** Empty unless it is queued on a node of 0.03.2 or later. */
+    public Optional<WaitReason> waitReason() {
+        return Optional.ofNullable(parts.getFirst().record().findings().waiting());
+    }
+
+    /** The same as a sentence. */
+    public String describeWait() {
+        String search = stored() == null ? null : stored().search();
+        return waitReason()
+                .map(reason -> reason.kind() == WaitReason.Kind.SEARCH && search != null && !search.isEmpty()
+                        ? "Waiting for GPUs that match " + search + "."
+                        : reason.describe())
+                .orElse("");
     }
 }

@@ -61,7 +61,11 @@ final class JobDetail {
                                         entry.runtime(time.now()))
                         : "");
         detail.add("Ended", entry.end() == null ? "" : time.format(entry.end()));
-        detail.add("Diagnosis", status.state().isOver() ? diagnosis(status) : entry.detail());
+        detail.add(
+                "Diagnosis",
+                status.state().isOver()
+                        ? diagnosis(status)
+                        : entry.state() == JobEntry.State.QUEUED ? entry.waitText(time::format) : entry.detail());
         status.conflicts()
                 .forEach(conflict ->
                         detail.add("Warning", status.state().isOver() ? conflict.explain() : conflict.advice()));

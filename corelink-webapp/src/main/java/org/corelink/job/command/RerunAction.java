@@ -170,6 +170,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                     id,
                     Objects.requireNonNull(command).file(),
                     record.isQueued(),
+                    arguments.has(JobSyntax.FOUND),
                     arguments.get(JobSyntax.NODE).orElse(""),
                     arguments.has(CommandSyntax.JSON));
         }

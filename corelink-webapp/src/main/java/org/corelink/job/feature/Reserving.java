@@ -20,7 +20,11 @@ import org.corelink.job.QueueEngine;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.local.JobRecorder;
+import org.corelink.job.queue.GpuRequest;
 import org.corelink.job.queue.PendingReboot;
+import org.corelink.job.queue.QueueEffect.Outcome;
+import org.corelink.job.queue.QueueEffect.Reply;
+import org.corelink.job.queue.QueueReading;
 import org.corelink.job.reservation.PlanReading;
 import org.corelink.job.reservation.ReservationCommands;
 import org.corelink.job.reservation.ReservationControl;
@@ -31,8 +35,7 @@ import org.corelink.job.reservation.ReservationService.Accounts;
 import org.corelink.job.reservation.ReservationServlet;
 import org.corelink.job.reservation.SimulatedPlans;
 import org.corelink.job.run.Placement;
-import org.corelink.job.run.RunMessages;
-import org.corelink.job.run.RunQueue;
+import org.corelink.job.run.QueueServer;
 import org.corelink.job.run.RunService;
 import org.corelink.job.run.RunnerUnit;
 import org.corelink.job.run.SlurmService;
@@ -69,8 +72,8 @@ public final class Reserving implements Feature {
     /** Empty if this node publishes nothing about its users. */
     private final Optional<ReservationService> service;
 
-    private final Optional<JobRecorder> recorder;
-    private final Optional<RunQueue> queue;
+    private final QueueOrder order;
+    private final Optional<QueueServer> queue;
     private final List<LocalCommand> runCommands;
 
     // Guarded by this.
@@ -116,40 +119,33 @@ public final class Reserving implements Feature {
                         (node, booking) -> simulated().flatMap(plans -> plans.apply(node, booking)),
                         publish))
                 : Optional.empty();
-        this.recorder = recorder;
-        service.ifPresent(running -> {
-            running.book().recover(recorder.orElseThrow().heldRuns());
-            recorder.orElseThrow().useLeases(running::holders);
-        });
+        this.order = order;
         service.ifPresent(running -> console.get(FolderWatch.class)
                 .repeat("the check for a pending reboot", FolderWatch.ROUND, running::readRestart));
-        Optional<RunMessages> messages = service.map(running -> new RunMessages(running.book(), console::view));
-        queue = messages.map(texts -> console.run(new RunQueue(
-                texts.book(),
+        queue = service.map(running -> console.run(new QueueServer(
+                running.book(),
                 order,
                 recorder.orElseThrow(),
-                texts,
                 console.get(AuditLog.class),
-                new RunQueue.Node(publish, sampleGpus, jobs::renew),
+                new QueueServer.Node(data, console::view, publish, sampleGpus, jobs::renew),
                 unit)));
         runCommands = queue.map(runs -> new RunService(
                                 runs,
                                 recorder.orElseThrow(),
-                                messages.orElseThrow(),
                                 accounts,
-                                new SlurmService(listing, jobs, recorder.orElseThrow(), messages.orElseThrow()))
+                                new SlurmService(listing, jobs, recorder.orElseThrow(), runs.messages()))
                         .commands())
                 .orElse(List.of());
-        queue.ifPresent(RunQueue::start);
+        queue.ifPresent(QueueServer::start);
     }
 
     private boolean isDemo() {
         return console.find(Demo.class).orElse(Demo.NONE) != Demo.NONE;
     }
 
-    /** Cancels those of these jobs that are still queued, and returns their numbers. */
-    public List<Long> cancel(Collection<Long> numbers) {
-        return queue.map(runs -> runs.cancel(numbers)).orElse(List.of());
+    /** Cancels those of these jobs that are still queued. */
+    public Reply cancel(Collection<Long> numbers) {
+        return queue.map(runs -> runs.cancel(numbers)).orElse(new Reply(0, Outcome.DONE, List.of()));
     }
 
     /** Simulated nodes start after the features. */
@@ -176,7 +172,7 @@ public final class Reserving implements Feature {
     @Override
     public List<LocalCommand> localCommands() {
         // Commands can only connect from now on.
-        service.ifPresent(running -> running.book().openAfter(RunService.RETURN));
+        queue.ifPresent(runs -> runs.openAfter(RunService.RETURN));
         Stream<LocalCommand> reserving = service.map(running -> Stream.concat(
                         runCommands.stream(), new ReservationCommands(running.desk()).commands().stream()))
                 .orElseGet(() -> ReservationCommands.refusing(TURNED_OFF).stream());
@@ -217,29 +213,33 @@ public final class Reserving implements Feature {
     }
 
     private HostReading withReservations(HostReading host) {
-        return service.map(running -> running.queue()
-                        .addTo(running.book().isRestartPending() ? host.with(PendingReboot.SECTION, true) : host)
-                        .with(running.reading())
-                        .with(PlanReading.SECTION, running.plans())
-                        .with(host.system().with(Map.of(NodeMetric.WAITING, (double) running.waiting()))))
-                // The names do not leave this node, but the GPUs of jobs must not count as free.
-                .orElseGet(() -> host.with(new ReservationReading(jobs.allocations(), null, List.of())));
+        if (service.isEmpty()) {
+            // The names do not leave this node, but the GPUs of jobs must not count as free.
+            return host.with(new ReservationReading(jobs.allocations(), null, List.of()));
+        }
+        ReservationService running = service.get();
+        List<GpuRequest> line = queue.orElseThrow().snapshot().line().get();
+        QueueReading reading = QueueReading.of(line, order);
+        return reading.addTo(running.book().isRestartPending() ? host.with(PendingReboot.SECTION, true) : host)
+                .with(running.reading())
+                .with(PlanReading.SECTION, running.plans(reading))
+                .with(host.system().with(Map.of(NodeMetric.WAITING, (double) line.size())));
     }
 
     @Override
     public boolean needsNewestReadings() {
-        return service.filter(running -> running.waiting() > 0).isPresent();
+        return queue.filter(runs -> runs.snapshot().waiting() > 0).isPresent();
     }
 
     @Override
     public void onNodes(List<NodeView> changed) {
         service.ifPresent(running -> running.onNodes(changed));
+        queue.filter(_ -> changed.stream().anyMatch(NodeView::self)).ifPresent(QueueServer::onSample);
     }
 
     @Override
     public void look(ClusterView view, Moment now) {
         service.ifPresent(running -> {
-            running.book().endRuns(recorder.orElseThrow().outlivedRuns());
             queue.orElseThrow().updatePauses(console.get(JobTracker.class), view, now);
             running.look();
             var _ = simulated();

@@ -28,10 +28,14 @@ import org.corelink.job.cluster.KillCommands;
 import org.corelink.job.kill.KillPlan.Obstacle;
 import org.corelink.job.kill.KillRule.Verdict;
 import org.corelink.job.local.JobRecorder;
+import org.corelink.job.queue.QueueEffect.Outcome;
+import org.corelink.job.queue.QueueEffect.Reply;
+import org.corelink.job.run.RunMessages;
 import org.corelink.node.gpu.GpuProcess.Owner;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.Plural;
 import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.CommandException;
@@ -44,7 +48,7 @@ public final class JobKiller {
 
     private final Optional<JobRecorder> recorder;
     private final Optional<ProcessEnder> ender;
-    private final Function<Collection<Long>, List<Long>> queue;
+    private final Function<Collection<Long>, Reply> queue;
     private final JobTracker tracker;
     private final Supplier<ClusterView> view;
     private final AuditLog audit;
@@ -58,12 +62,12 @@ public final class JobKiller {
 
     /**
      * @param ender empty if the server doesn't run as root
-     * @param queue cancels those of the jobs with these numbers that are still queued, and returns their numbers
+     * @param queue cancels those of the jobs with these numbers that are still queued
      */
     public JobKiller(
             Optional<JobRecorder> recorder,
             Optional<ProcessEnder> ender,
-            Function<Collection<Long>, List<Long>> queue,
+            Function<Collection<Long>, Reply> queue,
             JobTracker tracker,
             Supplier<ClusterView> view,
             AuditLog audit) {
@@ -109,21 +113,29 @@ public final class JobKiller {
                 .orElse(KillPlan.blocked(Obstacle.ELSEWHERE));
     }
 
-    /** Cancels those of the jobs that are still queued, and returns the others. */
-    List<Job> cancel(List<Job> jobs, Requester requester) {
-        Map<Long, RunningProcess> processes = runProcesses();
-        Set<Long> cancelled =
-                Set.copyOf(queue.apply(jobs.stream().flatMap(this::numbers).toList()));
-        List<Job> others = new ArrayList<>();
-        for (Job job : jobs) {
-            numbers(job)
-                    .filter(cancelled::contains)
-                    .findFirst()
-                    .ifPresentOrElse(
-                            number -> audit(requester, job, processes.get(number), "n/a", "cancelled"),
-                            () -> others.add(job));
+    /** @param others the jobs that weren't queued any more */
+    record Cancellation(List<Job> queued, List<Job> others, boolean isStored) {
+        String failure() {
+            return "CoreLink can't store the cancellation of " + Plural.counted(queued.size(), "queued job")
+                    + ", because " + RunMessages.STORAGE
+                    + ". It holds them back and keeps trying, but a restart would queue them again. Once the disk"
+                    + " works, check them: corelink jobs queued";
         }
-        return others;
+    }
+
+    /** Cancels those of the jobs that are still queued. */
+    Cancellation cancel(List<Job> jobs, Requester requester) {
+        Map<Long, RunningProcess> processes = runProcesses();
+        Reply reply = queue.apply(jobs.stream().flatMap(this::numbers).toList());
+        Set<Long> cancelled = Set.copyOf(reply.numbers());
+        Cancellation result = new Cancellation(new ArrayList<>(), new ArrayList<>(), reply.outcome() == Outcome.DONE);
+        for (Job job : jobs) {
+            Optional<Long> number = numbers(job).filter(cancelled::contains).findFirst();
+            (number.isPresent() ? result.queued : result.others).add(job);
+            number.ifPresent(found -> audit(
+                    requester, job, processes.get(found), "n/a", result.isStored ? "cancelled" : "not stored yet"));
+        }
+        return result;
     }
 
     /**
@@ -144,11 +156,15 @@ public final class JobKiller {
             }
         }
         // Queued jobs go first, or they would start on the GPUs of the others.
-        List<Job> running = cancel(open, requester);
+        Cancellation cancellation = cancel(open, requester);
         Map<Job, KillPlan> plans = new LinkedHashMap<>();
         List<Job> refused = new ArrayList<>();
+        if (!cancellation.isStored) {
+            steps.warn(cancellation.failure()).exitCode(CommandException.FAILED);
+            refused.addAll(cancellation.queued);
+        }
         KillRule rule = new KillRule(caller.user(), caller.isAdmin(), LoginDefinitions.firstPerson());
-        for (Job job : refreshed(running)) {
+        for (Job job : refreshed(cancellation.others)) {
             KillPlan plan = planFor(job, caller, rule);
             if (plan.obstacle() != null && plan.obstacle() != Obstacle.NO_PROCESS) {
                 steps.warn(refusal(requester, job, plan.obstacle(), isForced)).exitCode(CommandException.FAILED);

@@ -129,14 +129,18 @@ public final class KillJobServlet extends FormServlet {
                 redirect(request, response, "/" + job.address());
             } else {
                 List<Job> jobs = isForSweep() ? queuedInSweep() : List.of(job);
-                int cancelled = jobs.size() - killer.cancel(jobs, requester()).size();
+                JobKiller.Cancellation result = killer.cancel(jobs, requester());
+                int cancelled = result.queued().size();
                 boolean isCancelled = cancelled > 0 || isForSweep();
                 if (isCancelled) {
                     String what = isForSweep()
                             ? cancelled + (cancelled == 1 ? " queued job" : " queued jobs") + " of " + job.user()
                                     + " on this node. Running jobs go on"
                             : job.title();
-                    request.getSession().setAttribute(KillJobForm.RESULT, "Cancelled " + what + ".");
+                    request.getSession()
+                            .setAttribute(
+                                    KillJobForm.RESULT,
+                                    result.isStored() ? "Cancelled " + what + "." : result.failure());
                 }
                 console.get(JobTracker.class).refresh(console.view(), new Moment(Instant.now(), System.nanoTime()));
                 redirect(request, response, isCancelled ? "/jobs" : "/" + job.address() + "&kill=ask");

@@ -23,6 +23,7 @@ import org.corelink.job.JobFindings;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobState;
 import org.corelink.job.QueueOrder;
+import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.GpuPause;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.Job.JobGpu;
@@ -231,7 +232,13 @@ public final class JobEntries {
                 .map(suspect -> "Likely cause: " + suspect.evidence() + " (" + suspect.place() + ").");
 
         return switch (status.state()) {
-            case QUEUED -> paused(status.job(), pauses);
+            case QUEUED ->
+                status.job()
+                        .waitReason()
+                        .filter(reason -> reason.kind() != WaitReason.Kind.JOBS
+                                && (reason.kind() != WaitReason.Kind.PAUSE || pauses.isEmpty()))
+                        .map(_ -> status.job().describeWait())
+                        .orElseGet(() -> paused(status.job(), pauses));
             case RUNNING -> progress(status, now).orElse(usage.hasCause() ? usage.diagnosis() : "");
             case STALLED -> cause.orElse("");
             case UNKNOWN -> status.unknownReason();

@@ -5,11 +5,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobResult;
+import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.JobStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -204,10 +206,21 @@ public record JobEntry(
         return Stream.of(times(clock), detail).filter(text -> !text.isEmpty()).collect(Collectors.joining(" "));
     }
 
+    /** Why it is queued, even if that is only because of other jobs; empty if it isn't, or if that is unknown. */
+    public String waitText(Function<Instant, String> clock) {
+        return state != State.QUEUED || status == null
+                ? ""
+                : detail.isEmpty() ? status.job().describeWait() : describe(clock);
+    }
+
     /** That period or time; empty for none. */
     public String times(Function<Instant, String> clock) {
         if (end == null) {
-            return "";
+            return Optional.ofNullable(status)
+                    .flatMap(known -> known.job().waitReason())
+                    .map(WaitReason::until)
+                    .map(until -> "Its GPUs are reserved until " + clock.apply(until) + ".")
+                    .orElse("");
         }
         return state.group() == State.RESERVED
                 ? (start == null ? "Until " : "From " + clock.apply(start) + " until ") + clock.apply(end) + "."

@@ -17,6 +17,7 @@ import org.corelink.job.list.JobEntry.QueueSlot;
 import org.corelink.job.list.JobEntry.State;
 import org.corelink.job.list.UnlistedNode.Reason;
 import org.corelink.node.usage.ExitReason;
+import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
 import org.jspecify.annotations.Nullable;
@@ -91,6 +92,10 @@ public final class JobListJson {
                 .text("stalledSince", status.stalledSince())
                 .number("restarts", status.job().restarts());
         RunsJson.writeRecord(json, status);
+        status.job()
+                .waitReason()
+                .ifPresent(reason ->
+                        json.text("waitReason", EnumWords.of(reason.kind())).text("waitUntil", reason.until()));
         JobLabels.Stored stored = status.job().stored();
         if (stored != null) {
             json.text("rerunOf", stored.rerunOf()).text("rerunAs", stored.rerunAs());

@@ -1,5 +1,6 @@
 package org.corelink.job.local;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param wrapper of a detached job, until it has reported the exit
  * @param reported the exit status according to that wrapper
  * @param stored null unless it has a job file
- * @param holder the process that keeps its GPUs from {@code corelink run}. Unlike the leases, this can be written on a full disk
+ * @param holder the process that keeps its GPUs from {@code corelink run}
+ * @param grant null unless the queue of 0.03.2 or later has started it
  */
-record Checkpoint(
+public record Checkpoint(
         String boot,
         Instant time,
         @Nullable RunningProcess command,
@@ -40,15 +42,42 @@ record Checkpoint(
         @Nullable RunningProcess wrapper,
         @Nullable Integer reported,
         @Nullable StoredRequest stored,
-        @Nullable RunningProcess holder) {
-    /** That of a job that has just been found or submitted. */
-    static Checkpoint of(
-            String boot, Instant time, @Nullable RunningProcess command, @Nullable RunningProcess wrapper) {
-        return new Checkpoint(boot, time, command, List.of(), null, null, null, wrapper, null, null, null);
+        @Nullable RunningProcess holder,
+        @Nullable Grant grant) {
+    /**
+     * What the queue has given a job, beyond the GPUs in its record.
+     *
+     * @param parts its MIG instances
+     * @param since the uptime of the request, which tells a repeated one from a new one of the same process
+     * @param last the uptime at which {@code --for} ends; null for none
+     * @param until the end of {@code --for} or {@code --until}; null for none
+     */
+    public record Grant(
+            List<String> parts,
+            Duration since,
+            @Nullable Duration last,
+            @Nullable Instant until) {
+        void write(JsonFields json) {
+            json.texts("parts", parts)
+                    .number("since", since.toMillis())
+                    .number("last", last == null ? null : (Long) last.toMillis())
+                    .number("until", JobRecordJson.millis(until));
+        }
+
+        static @Nullable Grant read(JsonObject json) {
+            return json.fields().isEmpty()
+                    ? null
+                    : new Grant(
+                            json.list("parts", String.class),
+                            Duration.ofMillis(json.requiredNumber("since")),
+                            json.number("last").map(Duration::ofMillis).orElse(null),
+                            JobRecordJson.time(json, "until"));
+        }
     }
 
-    static Checkpoint of(String boot, Instant time, StoredRequest stored) {
-        return new Checkpoint(boot, time, null, List.of(), null, null, null, null, null, stored, null);
+    /** That of a job that has just been found. */
+    static Checkpoint of(String boot, Instant time) {
+        return new Checkpoint(boot, time, null, List.of(), null, null, null, null, null, null, null, null);
     }
 
     void write(JsonFields json) {
@@ -70,6 +99,9 @@ record Checkpoint(
         }
         if (holder != null) {
             json.object("holder", fields -> write(fields, holder));
+        }
+        if (grant != null) {
+            json.object("grant", grant::write);
         }
         if (stored != null) {
             json.object("stored", stored::write);
@@ -112,7 +144,8 @@ record Checkpoint(
                 wrapper.fields().isEmpty() ? null : process(wrapper),
                 json.number("reported").map(Long::intValue).orElse(null),
                 stored.fields().isEmpty() ? null : StoredRequest.read(stored),
-                holder.fields().isEmpty() ? null : process(holder));
+                holder.fields().isEmpty() ? null : process(holder),
+                Grant.read(json.object("grant")));
     }
 
     static RunningProcess process(JsonObject json) {

@@ -1,10 +1,8 @@
 package org.corelink.job.local;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,9 +18,9 @@ import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
-import org.corelink.job.local.JobJournal.Entry;
 import org.corelink.job.local.JobJournal.Header;
 import org.corelink.job.local.JobJournal.ServerState;
 import org.corelink.node.linux.RunningProcess;
@@ -30,7 +28,7 @@ import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.usage.ExitReason;
 import org.jspecify.annotations.Nullable;
 
-/** This node's open jobs and records. It gives out their numbers, and decides what is stored when. One thread at a time. */
+/** This node's running jobs and all records. It decides what is stored when. One thread at a time. */
 final class JobBook {
     static final int MAX_RECORDS = 20_000;
     static final Duration KEPT = Duration.ofDays(30);
@@ -51,35 +49,42 @@ final class JobBook {
     private static final Set<ExitReason> SHUTDOWN_EXITS = Set.of(
             new ExitReason.Signal(1), new ExitReason.Signal(15), new ExitReason.Code(129), new ExitReason.Code(143));
 
+    private static final long MIN_SKIPPED = 10_000;
+    private static final long MAX_SKIPPED = 10_000_000;
+
+    final JobNumbers numbers = new JobNumbers();
+
+    private final TrustedTime trustedTime;
+    /** The unfinished jobs of the last server's queue, until the new one takes them. */
+    private final List<JournalEntry> runJobs = new ArrayList<>();
+
     private final JobJournal journal;
     private final String boot;
     private final NodeJobs records = new NodeJobs();
     private final Set<OpenJob> open = new LinkedHashSet<>();
-    /** The open jobs without those that {@link #setWaiting wait}. */
-    private final Set<OpenJob> active = new LinkedHashSet<>();
 
     private final Map<Long, OpenJob> byNumber = new HashMap<>();
     private final Map<RunningProcess, OpenJob> byRunProcess = new HashMap<>();
     private final Map<OpenJob, Checkpoint> restored = new HashMap<>();
 
     /** Jobs of an earlier boot, until it is known how that ended. */
-    private final List<Entry> interrupted = new ArrayList<>();
+    private final List<JournalEntry> interrupted = new ArrayList<>();
 
     private final Header loaded;
     private final long started;
-    private long lastNumber;
     private long flushed;
 
     /** The latest end of a record that was removed. */
     private Instant trimmed = Instant.EPOCH;
 
-    JobBook(Path data, String boot, Tick now) {
+    JobBook(JobJournal journal, String boot, Tick now) {
         this.boot = boot;
-        journal = new JobJournal(data);
+        this.journal = journal;
         started = now.seconds();
-        Map<Long, Entry> unfinished = new TreeMap<>();
-        loaded = journal.load(entry -> load(entry, unfinished, now));
-        lastNumber = Math.max(lastNumber, loaded.lastNumber());
+        Map<Long, JournalEntry> unfinished = new TreeMap<>();
+        loaded = journal.load(entry -> load(entry, unfinished));
+        trustedTime = new TrustedTime(loaded.trustedTime(), now);
+        numbers.skipTo(loaded.lastNumber());
         unfinished.values().forEach(entry -> restore(entry, now));
         if (loaded.server() == ServerState.HOST_STOPPED && loaded.time().isBefore(now.at(Duration.ZERO))) {
             records.select(job -> isStoppedByShutdown(job, loaded.time()))
@@ -87,30 +92,39 @@ final class JobBook {
         }
     }
 
-    private void load(Entry entry, Map<Long, Entry> unfinished, Tick now) {
-        JobRecord known = records.find(entry.job());
-        lastNumber = Math.max(lastNumber, entry.job().number());
-        if (entry.job().isOver()) {
-            unfinished.remove(entry.job().number());
-            records.put(entry.job());
-            records.trim(MAX_RECORDS, now.time().minus(KEPT));
-        } else if (known == null) {
-            // After a crash between two writes, "current" is older than the last line of the day.
-            unfinished.merge(
-                    entry.job().number(),
-                    entry,
-                    (earlier, later) -> later.job().isQueued() && !earlier.job().isQueued() ? earlier : later);
+    private boolean load(JournalEntry entry, Map<Long, JournalEntry> unfinished) {
+        long number = entry.job().number();
+        numbers.skipTo(number);
+        JobRecord ended = records.find(entry.job());
+        JournalEntry known = ended == null ? unfinished.get(number) : new JournalEntry(ended, null);
+        if (known != null && entry.isBehind(known)) {
+            return false;
         }
+        if (entry.job().isOver()) {
+            unfinished.remove(number);
+            records.put(entry.job());
+            records.trim(MAX_RECORDS, Instant.MIN);
+        } else {
+            unfinished.put(number, entry);
+        }
+        return true;
     }
 
-    private void restore(Entry entry, Tick now) {
+    private void restore(JournalEntry entry, Tick now) {
         Checkpoint checkpoint = Objects.requireNonNull(entry.checkpoint());
         StoredRequest stored = checkpoint.stored();
         if (checkpoint.boot().equals(boot) || (entry.job().isQueued() && stored != null && stored.runner() == null)) {
-            OpenJob job = new OpenJob(entry.job(), checkpoint);
-            addOpen(job);
-            restored.put(job, checkpoint);
+            if (!entry.job().isQueued()) {
+                restored.put(open(entry), checkpoint);
+            }
+            if (entry.job().labels().starter().isRun() && !entry.job().labels().isHandedToSlurm()) {
+                runJobs.add(entry);
+            }
             records.put(entry.job());
+        } else if (entry.job().isQueued() && checkpoint.killed() != null) {
+            end(entry.job()
+                    .ended(JobResult.unknown(checkpoint.killed(), now.time())
+                            .because(JobResult.Cause.CANCELLED, JobState.STOPPED)));
         } else if (loaded.server() == ServerState.RUNNING) {
             interrupted.add(entry);
         } else {
@@ -126,13 +140,13 @@ final class JobBook {
     }
 
     /** Queued jobs have no checkpoints of their own. */
-    private Instant lastAlive(Entry entry) {
+    private Instant lastAlive(JournalEntry entry) {
         Instant own = Objects.requireNonNull(entry.checkpoint()).time();
         return entry.job().isQueued() && loaded.time().isAfter(own) ? loaded.time() : own;
     }
 
     /** The server can have seen an exit in its last second. */
-    private static JobResult afterShutdown(Entry entry, JobResult unknown) {
+    private static JobResult afterShutdown(JournalEntry entry, JobResult unknown) {
         Checkpoint checkpoint = Objects.requireNonNull(entry.checkpoint());
         Exit exit = checkpoint.launchers().isEmpty() ? checkpoint.exit() : null;
         JobResult seen = exit == null ? unknown : JobResult.of(exit, unknown.time(), unknown.noticed());
@@ -164,14 +178,14 @@ final class JobBook {
 
     /** Whether a shutdown of the host would change the result of any job. */
     boolean mayBeInterrupted(Tick now) {
-        return !open.isEmpty()
+        return records.unfinished() > 0
                 || !records.select(job -> isStoppedByShutdown(job, now.time())).isEmpty();
     }
 
     /** Ends the jobs of the previous boot. {@code previous} is null until its end is known. */
     void endInterrupted(@Nullable PreviousBoot previous, Tick now) {
         if (previous != null || now.seconds() - started > BOOT_TIMEOUT_SECONDS) {
-            for (Entry entry : interrupted) {
+            for (JournalEntry entry : interrupted) {
                 JobResult unknown = JobResult.unknown(lastAlive(entry), now.time());
                 end(entry.job().ended(unknown.because(previous == null ? PreviousBoot.End.UNKNOWN : previous.end())));
             }
@@ -201,45 +215,27 @@ final class JobBook {
         return restored;
     }
 
+    List<JournalEntry> takeRunJobs() {
+        List<JournalEntry> taken = List.copyOf(runJobs);
+        runJobs.clear();
+        return taken;
+    }
+
+    /** Begins to follow a job that has started. */
+    OpenJob open(JournalEntry entry) {
+        OpenJob job = new OpenJob(entry.job(), Objects.requireNonNull(entry.checkpoint()));
+        addOpen(job);
+        return job;
+    }
+
     List<OpenJob> open() {
         return List.copyOf(open);
     }
 
-    /** The open jobs that need a look every second. */
-    List<OpenJob> active() {
-        return List.copyOf(active);
-    }
-
-    /** A queued job needs none while its command is connected, which proves that it's alive. Returns whether that is a change. */
-    boolean setWaiting(OpenJob job, boolean isWaiting) {
-        return isWaiting ? active.remove(job) : active.add(job);
-    }
-
     /** A job that nobody sees until it is {@linkplain #publish published}. */
-    OpenJob create(
-            JobLabels labels,
-            Instant submitted,
-            @Nullable JobCommand command,
-            @Nullable RunningProcess runProcess,
-            @Nullable RunningProcess wrapper,
-            Tick now) {
-        return create(nextNumber(), labels, submitted, command, Checkpoint.of(boot, now.time(), runProcess, wrapper));
-    }
-
-    /** The same for a job with a file. */
-    OpenJob create(StoredJob job, Tick now) {
-        return create(
-                job.number(),
-                job.labels(),
-                now.at(job.since()),
-                job.command(),
-                Checkpoint.of(boot, now.time(), job.request()));
-    }
-
-    private OpenJob create(
-            long number, JobLabels labels, Instant submitted, @Nullable JobCommand command, Checkpoint checkpoint) {
+    OpenJob create(JobLabels labels, Instant submitted, @Nullable JobCommand command, Tick now) {
         JobRecord record = new JobRecord(
-                number,
+                numbers.next(),
                 labels,
                 submitted,
                 null,
@@ -248,21 +244,14 @@ final class JobBook {
                 null,
                 JobSummary.UNKNOWN,
                 command);
-        OpenJob job = new OpenJob(record, checkpoint);
+        OpenJob job = new OpenJob(record, Checkpoint.of(boot, now.time()));
         addOpen(job);
         return job;
-    }
-
-    long nextNumber() {
-        return ++lastNumber;
     }
 
     private void addOpen(OpenJob job) {
         open.add(job);
         byNumber.put(job.number(), job);
-        if (!job.isOnlyStored()) {
-            active.add(job);
-        }
         if (job.runProcess() != null) {
             byRunProcess.put(job.runProcess(), job);
         }
@@ -292,7 +281,7 @@ final class JobBook {
             return null;
         }
         JobRecord record = new JobRecord(
-                ++lastNumber,
+                numbers.next(),
                 former.labels(),
                 former.submitted(),
                 former.start(),
@@ -305,7 +294,7 @@ final class JobBook {
             end(record);
             return null;
         }
-        OpenJob job = new OpenJob(record, Checkpoint.of(boot, lastAlive, null, null));
+        OpenJob job = new OpenJob(record, Checkpoint.of(boot, lastAlive));
         addOpen(job);
         publish(job);
         return job;
@@ -321,6 +310,11 @@ final class JobBook {
                 || !before.findings().equals(now.findings())) {
             save(job);
         }
+        show(now);
+    }
+
+    /** Lists a running job without storing it. */
+    void show(JobRecord now) {
         records.put(new JobRecord(
                 now.number(),
                 now.labels(),
@@ -338,13 +332,12 @@ final class JobBook {
         journal.add(entry(job));
     }
 
-    private Entry entry(OpenJob job) {
-        return new Entry(job.toRecord(), job.checkpoint(boot));
+    private JournalEntry entry(OpenJob job) {
+        return new JournalEntry(job.toRecord(), job.checkpoint(boot));
     }
 
     void end(OpenJob job, JobResult result) {
         open.remove(job);
-        active.remove(job);
         byNumber.remove(job.number());
         byRunProcess.remove(job.runProcess());
         end(job.toRecord().ended(result));
@@ -353,44 +346,40 @@ final class JobBook {
     /** Adds or replaces the record of a job that is over. */
     void end(JobRecord job) {
         records.put(job);
-        journal.add(new Entry(job, null));
+        journal.add(new JournalEntry(job, null));
     }
 
-    /** See {@link JobJournal#flush(long, Instant)}. Any thread. */
-    boolean flushOnly(long number, Tick now) {
-        return journal.flush(number, now.time());
-    }
-
-    /** Whether the job would be there after a crash. Any thread. */
-    boolean isOnDisk(long number) {
-        return journal.isOnDisk(number);
-    }
-
-    boolean isFlushDue(Tick now) {
+    /** Whether {@link #checkpoint} is due. */
+    boolean isCheckpointDue(Tick now) {
         long age = now.seconds() - flushed;
-        if (journal.isFailing()) {
-            return age >= RETRY_SECONDS;
-        }
-        return journal.hasUnsaved() || (!open.isEmpty() && age >= CHECKPOINT_SECONDS) || age >= EXPIRY_SECONDS;
+        return age
+                >= (journal.isFailing()
+                        ? RETRY_SECONDS
+                        : records.unfinished() > 0 ? CHECKPOINT_SECONDS : EXPIRY_SECONDS);
     }
 
-    /** Prepares a write. Running the result waits for the disk, so do that without a lock. */
-    Runnable flush(Tick now, ServerState server) {
+    /** Lets old records expire, and has the next write store the running jobs and the server's state. */
+    void checkpoint(Tick now, ServerState server) {
         flushed = now.seconds();
-        Instant expired = now.time().minus(KEPT);
-        trimmed = records.trim(MAX_RECORDS, expired).orElse(trimmed);
-        List<Entry> running = Stream.concat(
-                        interrupted.stream(),
-                        active.stream().filter(job -> !job.isQueued()).map(this::entry))
+        Instant trusted = trustedTime.at(now);
+        Instant expired = trusted.minus(KEPT);
+        trimmed = records.trim(MAX_RECORDS, journal.reachesBackTo(expired) ? expired : Instant.MIN)
+                .filter(trusted::isAfter)
+                .orElse(trimmed);
+        List<JournalEntry> running = Stream.concat(
+                        interrupted.stream(), open.stream().map(this::entry))
                 .toList();
         // Until the jobs of the previous boot have their result, its end must stay known.
-        Header header = new Header(lastNumber, interrupted.isEmpty() ? server : ServerState.RUNNING, now.time());
-        Instant oldest = Stream.concat(
-                        Stream.of(trimmed.isAfter(expired) ? trimmed : expired),
-                        open.stream().filter(OpenJob::isQueued).map(OpenJob::submitted))
-                .min(Comparator.naturalOrder())
-                .orElseThrow();
-        journal.prepare(new JobJournal.Snapshot(header, running, oldest));
-        return journal::flush;
+        Header header =
+                new Header(numbers.last(), interrupted.isEmpty() ? server : ServerState.RUNNING, now.time(), trusted);
+        journal.prepare(new JobJournal.Snapshot(header, running, trimmed.isAfter(expired) ? trimmed : expired));
+    }
+
+    /** The jobs since a backup are unknown, so this leaves out more IDs than a node can have used. */
+    void skipNumbersSinceBackup(Tick now) {
+        long seconds = loaded.equals(Header.NONE)
+                ? 0
+                : Duration.between(loaded.time(), now.time()).toSeconds();
+        numbers.skipTo(numbers.last() + MIN_SKIPPED + Math.clamp(seconds, 0, MAX_SKIPPED));
     }
 }

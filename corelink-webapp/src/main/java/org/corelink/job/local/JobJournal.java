@@ -2,64 +2,47 @@ package org.corelink.job.local;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
-import java.util.HashSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.corelink.cluster.history.JsonLines;
-import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecordJson;
 import org.corelink.shared.EnumWords;
-import org.corelink.shared.Impure;
-import org.corelink.shared.JsonObject;
-import org.corelink.shared.NewestMap;
-import org.corelink.shared.PrivateFile;
-import org.corelink.shared.RegularFile;
-import org.corelink.shared.files.FileCalls;
-import org.corelink.shared.files.FileErrors;
-import org.corelink.shared.files.WriteLog;
-import org.jspecify.annotations.Nullable;
 
 /**
- * This node's records in the directory {@code job-records}. Thread-safe.
+ * The one store of this node's jobs. Once {@link #write} has returned true, all earlier entries outlast a power cut. Thread-safe.
  *
- * <p>A file such as {@code 2026-12-21.jsonl} gets a line whenever a job is queued, starts or ends on that day (UTC). The last line of a job
- * counts. The file {@code current} has a header, the running jobs, and what couldn't be appended, up to a zero byte. It is overwritten in
- * place, which works on a full disk.
+ * <p>A day's file gets a line whenever a job is queued, starts or ends. The file {@code current} has a header, the running jobs, and what
+ * couldn't be appended. If that doesn't fit, the file stays as it is, so a new entry never displaces a stored one.
  */
-@Impure
 final class JobJournal {
-    private static final System.Logger LOG = System.getLogger(JobJournal.class.getName());
-
-    /** The space that {@code current} keeps: about 500 jobs. */
-    private static final int RESERVED_BYTES = 256 * 1_024;
-
-    private static final int MAX_CURRENT_BYTES = 8 << 20;
+    /** Beyond this, only the jobs of {@code corelink run} are kept, because people are told what became of those. */
     private static final int MAX_UNSAVED = 20_000;
 
-    private final Path directory;
-    private final Path current;
-    private final WriteLog writes;
-    private final FileCalls calls;
+    private final JournalFiles files;
 
     // Guarded by this.
-    private final Map<Long, Entry> unsaved = new NewestMap<>(MAX_UNSAVED);
-    private @Nullable Snapshot next;
+    private final Map<Long, JournalEntry> unsaved = new LinkedHashMap<>();
+    private Snapshot latest = new Snapshot(Header.NONE, List.of(), Instant.EPOCH);
+    private boolean isCurrentDue;
 
-    /** The unsaved entries that are in {@code current}; empty unless all have fit. */
-    private Set<Long> inCurrent = Set.of();
+    // Guarded by this lock, which is held while the disk works.
+    private final Object writeLock = new Object();
+    /** The newest file that has a line of each unfinished job. */
+    private final Map<Long, LocalDate> lastDays = new HashMap<>();
 
-    /** @param checkpoint null if the job is over */
-    record Entry(JobRecord job, @Nullable Checkpoint checkpoint) {}
+    private boolean isStored;
+    private volatile boolean isFailing;
+    private volatile LocalDate firstDay = LocalDate.MAX;
 
     /** What the server was doing when it last wrote. */
     enum ServerState {
@@ -69,232 +52,165 @@ final class JobJournal {
         HOST_STOPPED
     }
 
-    /** @param lastNumber the highest ID that a job has had */
-    record Header(long lastNumber, ServerState server, Instant time) {}
-
-    /** @param oldest files before this time have only expired records */
-    record Snapshot(Header header, List<Entry> running, Instant oldest) {}
-
-    JobJournal(Path data) {
-        directory = data.resolve("job-records");
-        current = directory.resolve("current");
-        writes = new WriteLog(directory, "the newest job records may be lost when CoreLink restarts");
-        calls = new FileCalls(directory);
+    /**
+     * @param lastNumber the highest ID that a job has had
+     * @param trustedTime see {@link TrustedTime}
+     */
+    record Header(long lastNumber, ServerState server, Instant time, Instant trustedTime) {
+        static final Header NONE = new Header(0, ServerState.STOPPED, Instant.EPOCH, Instant.EPOCH);
     }
 
-    /** Passes on all entries, oldest first. */
-    Header load(Consumer<Entry> reader) {
-        for (Path day : days()) {
-            try {
-                JsonLines lines = new JsonLines(day);
-                reportDamage(day, lines.forEach(json -> reader.accept(read(json))));
-                lines.cutTruncatedLine();
-            } catch (IOException e) {
-                reportUnreadable(day, e);
-            }
-        }
-        return loadCurrent(reader);
+    /** @param oldest files before this time have only expired records, or unfinished ones */
+    record Snapshot(Header header, List<JournalEntry> running, Instant oldest) {}
+
+    JobJournal(JournalFiles files) {
+        this.files = files;
     }
 
-    private Header loadCurrent(Consumer<Entry> reader) {
-        Header header = new Header(0, ServerState.STOPPED, Instant.EPOCH);
-        int damaged = 0;
-        for (String line : readCurrent().split("\0", 2)[0].lines().toList()) {
-            try {
-                JsonObject json = JsonObject.read(line);
-                if (json.number("lastNumber").isPresent()) {
-                    header = new Header(
-                            json.requiredNumber("lastNumber"),
-                            json.constant("server", ServerState.RUNNING),
-                            JobRecordJson.requiredTime(json, "time"));
-                } else {
-                    Entry entry = read(json);
-                    reader.accept(entry);
-                    add(entry);
+    /** Passes on all entries. {@code reader} returns whether an entry is its job's latest so far. */
+    Header load(Predicate<JournalEntry> reader) {
+        for (LocalDate day : files.days()) {
+            files.read(day, json -> {
+                JournalEntry entry = JournalEntry.read(json);
+                if (reader.test(entry)) {
+                    noteLine(entry, day);
                 }
-            } catch (IllegalArgumentException e) {
-                damaged++;
+            });
+        }
+        files.readCurrent(json -> {
+            if (json.number("lastNumber").isPresent()) {
+                Instant time = JobRecordJson.requiredTime(json, "time");
+                prepare(new Snapshot(
+                        new Header(
+                                json.requiredNumber("lastNumber"),
+                                json.constant("server", ServerState.RUNNING),
+                                time,
+                                Objects.requireNonNullElse(JobRecordJson.time(json, "trustedTime"), time)),
+                        List.of(),
+                        Instant.EPOCH));
+            } else {
+                Optional.of(JournalEntry.read(json)).filter(reader).ifPresent(this::add);
             }
-        }
-        reportDamage(current, damaged);
-        return header;
+        });
+        return latest.header;
     }
 
-    private String readCurrent() {
-        try {
-            return new String(PrivateFile.read(current, MAX_CURRENT_BYTES).orElse(new byte[0]), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            reportUnreadable(current, e);
-            return "";
-        }
+    private void noteLine(JournalEntry entry, LocalDate day) {
+        firstDay = day.isBefore(firstDay) ? day : firstDay;
+        lastDays.compute(entry.job().number(), (_, _) -> entry.job().isOver() ? null : day);
     }
 
-    private static void reportUnreadable(Path file, IOException cause) {
-        LOG.log(
-                System.Logger.Level.WARNING,
-                "Can''t read {0} ({1}), so its jobs are missing. Check the file, and restart CoreLink.",
-                file,
-                FileErrors.reason(cause));
-    }
-
-    private static void reportDamage(Path file, int lines) {
-        if (lines > 0) {
-            LOG.log(System.Logger.Level.WARNING, "Skipped corrupt lines in {0}: {1}", file, lines);
+    synchronized void add(JournalEntry entry) {
+        if (unsaved.size() < MAX_UNSAVED || entry.job().labels().starter().isRun()) {
+            unsaved.remove(entry.job().number());
+            unsaved.put(entry.job().number(), entry);
         }
     }
 
-    private List<Path> days() {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> String.valueOf(file.getFileName()).matches("\\d{4}-\\d{2}-\\d{2}\\.jsonl"))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            reportUnreadable(directory, e);
-            return List.of();
-        }
+    /** One write takes them all. */
+    synchronized void addAll(List<JournalEntry> entries) {
+        entries.forEach(this::add);
     }
 
-    private Path day(Instant time) {
-        return directory.resolve(LocalDate.ofInstant(time, ZoneOffset.UTC) + ".jsonl");
-    }
-
-    /** The next {@link #flush} appends it. */
-    synchronized void add(Entry entry) {
-        unsaved.put(entry.job.number(), entry);
-    }
-
-    /** Sets what the next {@link #flush} writes to {@code current}. */
+    /** Sets what the next write puts into {@code current}. */
     synchronized void prepare(Snapshot snapshot) {
-        next = snapshot;
+        latest = snapshot;
+        isCurrentDue = true;
     }
 
     synchronized boolean hasUnsaved() {
         return !unsaved.isEmpty();
     }
 
-    synchronized boolean isOnDisk(long number) {
-        return !unsaved.containsKey(number) || inCurrent.contains(number);
+    /** Whether it has had lines that are this old. A record can look older, if the clock was behind when its job ended. */
+    boolean reachesBackTo(Instant time) {
+        return !firstDay.isAfter(day(time));
     }
 
     boolean isFailing() {
-        return writes.isFailing();
+        return isFailing;
     }
 
-    /** Returns when everything is on disk, or after two seconds if the disk is slow. */
-    void flush() {
-        var _ = calls.write(this::writeNext);
+    /** The same as {@link #write}, but false after two seconds if the disk hangs. */
+    boolean flush() {
+        return files.withTimeout(this::write);
     }
 
-    /** Puts only this job's newest entry on disk, which is faster than a flush. Returns whether that has worked. */
-    boolean flush(long number, Instant now) {
-        return calls.write(
-                        () -> Files.exists(current) && !isFailing() && writes.attempt(() -> appendUnsaved(number, now)))
-                .orElse(false);
-    }
-
-    private void appendUnsaved(long number, Instant now) throws IOException {
-        Entry entry;
-        synchronized (this) {
-            entry = unsaved.get(number);
-        }
-        if (entry != null) {
-            append(List.of(entry), day(now));
+    /** Returns whether all entries so far are stored. Blocks as long as the disk does. */
+    boolean write() {
+        synchronized (writeLock) {
+            Snapshot snapshot;
+            List<JournalEntry> entries;
+            boolean withCurrent;
             synchronized (this) {
-                unsaved.remove(number, entry);
+                snapshot = latest;
+                entries = List.copyOf(unsaved.values());
+                withCurrent = isCurrentDue || isFailing;
+                isCurrentDue = false;
             }
+            isStored = false;
+            isFailing = !files.attempt(() -> write(snapshot, entries, withCurrent));
+            return isStored;
         }
     }
 
-    private boolean writeNext() {
-        Snapshot snapshot;
-        List<Entry> entries;
-        synchronized (this) {
-            snapshot = next;
-            next = null;
-            entries = List.copyOf(unsaved.values());
-        }
-        return snapshot == null || writes.attempt(() -> write(snapshot, entries));
-    }
-
-    private void write(Snapshot snapshot, List<Entry> entries) throws IOException {
-        PrivateFile.createFolder(directory);
-        if (Files.notExists(current)) {
-            PrivateFile.replace(current, new byte[RESERVED_BYTES]);
-        }
+    private void write(Snapshot snapshot, List<JournalEntry> entries, boolean withCurrent) throws IOException {
         try {
-            append(entries, day(snapshot.header.time));
+            append(entries, day(snapshot.header.trustedTime));
         } catch (IOException e) {
-            overwriteCurrent(snapshot, entries);
+            byte[] lines = current(snapshot, entries);
+            if (lines.length < JournalFiles.RESERVED_BYTES) {
+                files.overwriteCurrent(lines);
+                isStored = true;
+            }
             throw e;
         }
+        isStored = true;
+        if (withCurrent) {
+            files.overwriteCurrent(current(snapshot, List.of()));
+            LocalDate kept =
+                    lastDays.values().stream().reduce(day(snapshot.oldest), BinaryOperator.minBy(LocalDate::compareTo));
+            for (LocalDate day : files.days()) {
+                if (day.isBefore(kept)) {
+                    files.delete(day);
+                }
+            }
+        }
+    }
+
+    private void append(List<JournalEntry> entries, LocalDate today) throws IOException {
+        if (entries.isEmpty()) {
+            return;
+        }
+        ByteArrayOutputStream lines = new ByteArrayOutputStream();
+        entries.forEach(entry -> lines.writeBytes(entry.toLine()));
+        // If a job's end expired before its earlier line, it would be queued again.
+        LocalDate day = entries.stream()
+                .map(entry -> lastDays.getOrDefault(entry.job().number(), today))
+                .reduce(today, BinaryOperator.maxBy(LocalDate::compareTo));
+        files.append(day, lines.toByteArray());
+        entries.forEach(entry -> noteLine(entry, day));
         synchronized (this) {
-            entries.forEach(entry -> unsaved.remove(entry.job.number(), entry));
-        }
-        overwriteCurrent(snapshot, List.of());
-        for (Path day : days()) {
-            if (day.compareTo(day(snapshot.oldest)) < 0) {
-                Files.deleteIfExists(day);
-            }
+            entries.forEach(entry -> unsaved.remove(entry.job().number(), entry));
         }
     }
 
-    private void append(List<Entry> entries, Path day) throws IOException {
-        if (!entries.isEmpty()) {
-            boolean isNew = Files.notExists(day);
-            ByteArrayOutputStream lines = new ByteArrayOutputStream();
-            entries.forEach(entry -> lines.writeBytes(line(entry)));
-            new JsonLines(day).append(lines.toByteArray());
-            PrivateFile.sync(day);
-            if (isNew) {
-                PrivateFile.sync(directory);
-            }
-        }
-    }
-
-    /** On a full disk, only the newest entries fit. */
-    private void overwriteCurrent(Snapshot snapshot, List<Entry> notAppended) throws IOException {
+    private static byte[] current(Snapshot snapshot, List<JournalEntry> notAppended) {
         Header header = snapshot.header;
         ByteArrayOutputStream lines = new ByteArrayOutputStream();
         lines.writeBytes(JsonLines.line(json -> json.number("lastNumber", header.lastNumber)
                 .text("server", EnumWords.of(header.server))
-                .number("time", JobRecordJson.millis(header.time))));
-        Set<Long> written = new HashSet<>();
-        boolean isComplete = true;
-        for (Entry entry : Stream.concat(snapshot.running.stream(), notAppended.reversed().stream())
-                .toList()) {
-            byte[] line = line(entry);
-            if (!notAppended.isEmpty() && lines.size() + line.length >= RESERVED_BYTES) {
-                isComplete = false;
-                break;
-            }
-            if (written.add(entry.job.number()) || entry.job.isOver()) {
-                lines.writeBytes(line);
-            }
-        }
-        lines.write(0);
-        try (RandomAccessFile file =
-                new RandomAccessFile(RegularFile.require(current).toFile(), "rwd")) {
-            file.write(lines.toByteArray());
-        }
-        synchronized (this) {
-            inCurrent = isComplete ? written : Set.of();
-        }
+                .number("time", JobRecordJson.millis(header.time))
+                .number("trustedTime", JobRecordJson.millis(header.trustedTime))));
+        Map<Long, JournalEntry> newest = new LinkedHashMap<>();
+        Stream.concat(notAppended.stream(), snapshot.running.stream())
+                .forEach(entry ->
+                        newest.merge(entry.job().number(), entry, (one, other) -> other.isBehind(one) ? one : other));
+        newest.values().forEach(entry -> lines.writeBytes(entry.toLine()));
+        return lines.toByteArray();
     }
 
-    private static byte[] line(Entry entry) {
-        return JsonLines.line(json -> {
-            JobRecordJson.writeAll(json, entry.job);
-            if (entry.checkpoint != null) {
-                json.object("checkpoint", entry.checkpoint::write);
-            }
-        });
-    }
-
-    private static Entry read(JsonObject json) {
-        JobRecord job = JobRecordJson.read(json);
-        return new Entry(job, job.isOver() ? null : Checkpoint.read(json.object("checkpoint")));
+    private static LocalDate day(Instant time) {
+        return LocalDate.ofInstant(time, ZoneOffset.UTC);
     }
 }

@@ -3,7 +3,6 @@ package org.corelink.job.local;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,7 +39,7 @@ import org.corelink.shared.Impure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the records of this node's jobs. {@code corelink run} reports its jobs directly. Slurm's are found by their allocations, and all others
+ * Writes the records of this node's jobs. The queue hands over those of {@code corelink run}. Slurm's are found by their allocations, and all others
  * by their GPU processes. Thread-safe.
  */
 @Impure
@@ -56,8 +56,9 @@ public final class JobRecorder implements AutoCloseable {
     private final JobHost host;
     private final Supplier<Tick> clock;
     private final LocalJobs launchers;
+    private final JobJournal journal;
     private final JobBook book;
-    private final StoredJobs stored;
+    private final Map<Long, RunningProcess> queuedCommands = new HashMap<>();
     private final StaleAllocations stale;
     private final Map<OpenJob, ResultQuery> queries = new HashMap<>();
 
@@ -68,25 +69,30 @@ public final class JobRecorder implements AutoCloseable {
     private final Map<String, Instant> outlived = new HashMap<>();
 
     private Supplier<Map<String, RunningProcess>> leases = Map::of;
+    private LongConsumer onEnd = _ -> {};
+    /** Null before the first update, and once this is closed. */
+    private @Nullable NodeState sample;
+
     private Tick last;
 
     /** When a shutdown of the host has reached the server. */
     private @Nullable Tick shutdown;
 
     public JobRecorder(Path data, Optional<KernelLog> kernel) {
-        this(data, new LinuxJobHost(kernel), () -> new Tick(Instant.now(), Uptime.now()));
+        this(new JournalDirectory(data), new LinuxJobHost(kernel), () -> new Tick(Instant.now(), Uptime.now()));
     }
 
-    JobRecorder(Path data, JobHost host, Supplier<Tick> clock) {
+    JobRecorder(JournalFiles files, JobHost host, Supplier<Tick> clock) {
         this.host = host;
         this.clock = clock;
         last = clock.get();
         launchers = new LocalJobs(host);
-        book = new JobBook(data, host.boot(), last);
-        stored = new StoredJobs(this, book, clock);
+        journal = new JobJournal(files);
+        book = new JobBook(journal, host.boot(), last);
         stale = new StaleAllocations(host, book);
         book.restored().forEach(this::resume);
-        book.flush(last, ServerState.RUNNING).run();
+        book.checkpoint(last, ServerState.RUNNING);
+        var _ = store();
     }
 
     private void resume(OpenJob job, Checkpoint checkpoint) {
@@ -109,10 +115,6 @@ public final class JobRecorder implements AutoCloseable {
         return book.records();
     }
 
-    public StoredJobs stored() {
-        return stored;
-    }
-
     /** The launchers that use or have just used GPUs. */
     public List<LauncherReport> launchers() {
         return launchers.reports();
@@ -123,93 +125,87 @@ public final class JobRecorder implements AutoCloseable {
         return launchers.addTo(reading);
     }
 
-    /** {@code holders} has the process that keeps the GPUs of each job of {@code run}, by its {@code CORELINK_RUN}. It must not block. */
-    public synchronized void useLeases(Supplier<Map<String, RunningProcess>> holders) {
+    public JobNumbers numbers() {
+        return book.numbers;
+    }
+
+    public String boot() {
+        return host.boot();
+    }
+
+    /**
+     * Connects the queue. Neither argument may block.
+     *
+     * @param holders the process that keeps the GPUs of each job of {@code run}, by its {@code CORELINK_RUN}
+     * @param onEnd gets the number of such a job once its record has a result
+     */
+    public synchronized void useQueue(Supplier<Map<String, RunningProcess>> holders, LongConsumer onEnd) {
         leases = holders;
+        this.onEnd = onEnd;
     }
 
-    /** The jobs that had GPUs from {@code corelink run} when the last server stopped. */
-    public synchronized List<HeldRun> heldRuns() {
-        List<HeldRun> held = new ArrayList<>();
-        book.restored().forEach((job, checkpoint) -> {
-            RunningProcess holder = checkpoint.holder();
-            if (holder != null) {
-                held.add(new HeldRun(
-                        job.run(),
-                        holder,
-                        job.labels().user(),
-                        job.labels().name(),
-                        job.toRecord().givenGpus()));
-            }
-        });
-        return held;
+    /** The unfinished jobs of the last server's queue, by number. Only the first call has them. */
+    public synchronized List<JournalEntry> takeRunJobs() {
+        return book.takeRunJobs();
     }
 
-    /** The {@code CORELINK_RUN} of the jobs that have just ended although they left processes running, which must not keep their GPUs. */
-    public synchronized Set<String> outlivedRuns() {
-        return Set.copyOf(outlived.keySet());
+    /** Call this after a restore, before any job is submitted. */
+    public synchronized void onRestored() {
+        book.skipNumbersSinceBackup(clock.get());
+        checkpoint(clock.get(), ServerState.RUNNING);
     }
 
-    /** The job has to wait. Returns its number, which it keeps after a restart of the server once it is {@linkplain #store stored}. */
-    public synchronized long onQueued(RunRequest request) {
-        OpenJob job = runJob(request, clock.get());
-        job.onQueued();
-        book.setWaiting(job, job.isQueued());
-        book.publish(job);
-        return job.number();
+    /** The next write stores these entries of the queue. Doesn't block. */
+    public void append(List<JournalEntry> entries) {
+        journal.addAll(entries);
     }
 
-    /** Returns when all changes are on disk. */
-    public void store() {
-        Runnable write;
-        synchronized (this) {
-            write = flush(clock.get(), ServerState.RUNNING);
+    /** Returns whether all changes so far are on disk. Blocks as long as the disk does. */
+    public boolean write() {
+        return journal.write();
+    }
+
+    /** Lists a version of a job that the queue has stored. Call it before a command starts, so that no exit is missed. */
+    public synchronized void publish(JournalEntry entry) {
+        JobRecord record = entry.job();
+        Checkpoint checkpoint = entry.checkpoint();
+        RunningProcess process = checkpoint == null ? null : checkpoint.command();
+        queuedCommands.compute(record.number(), (_, _) -> record.isQueued() ? process : null);
+        if (checkpoint == null || process == null || record.isQueued()) {
+            book.records().put(record);
+            return;
         }
-        write.run();
+        // A command that runs corelink run in its own process stays one job.
+        Optional<OpenJob> known = book.ofNumber(record.number());
+        OpenJob job = known.orElseGet(() -> book.open(entry));
+        job.setGrant(checkpoint.grant());
+        start(job, process, record.begin(), record.givenGpus());
+        known.ifPresent(book::save);
+        book.show(job.toRecord());
     }
 
-    /** The jobs that wait for GPUs, oldest first. */
-    public synchronized List<RunRequest> queued() {
-        Tick now = clock.get();
-        return book.open().stream()
-                .filter(job -> job.isQueued() && !job.isKilled() && job.runProcess() != null)
-                .map(job -> new RunRequest(
-                        Objects.requireNonNull(job.runProcess()),
-                        job.labels().user(),
-                        job.labels().name(),
-                        job.labels().requestedGpus(),
-                        Duration.between(now.at(Duration.ZERO), job.submitted()),
-                        Objects.requireNonNullElse(job.toRecord().command(), new JobCommand("", "", "")),
-                        job.wrapper()))
-                .toList();
+    /** Whether a job of {@code corelink run} is running. */
+    public synchronized boolean hasRunJob() {
+        return book.open().stream().anyMatch(job -> job.runProcess() != null);
     }
 
-    /** Whether this {@code corelink run} has an unfinished job. */
-    public synchronized boolean isOpen(RunningProcess process) {
-        return book.ofRun(process).isPresent();
-    }
-
-    public synchronized boolean isQueued(RunningProcess process) {
-        return book.ofRun(process).filter(OpenJob::isQueued).isPresent();
-    }
-
-    /** Whether its job was cancelled or killed through CoreLink. */
-    public synchronized boolean isKilled(RunningProcess process) {
-        return book.ofRun(process).filter(OpenJob::isKilled).isPresent();
+    /** The same as {@link #write}, but false after two seconds if the disk hangs. */
+    public boolean store() {
+        return journal.flush();
     }
 
     /** The {@code corelink run} of each unfinished job, by its number. */
     public synchronized Map<Long, RunningProcess> runProcesses() {
-        return book.open().stream()
-                .filter(job -> job.runProcess() != null)
-                .collect(Collectors.toMap(OpenJob::number, job -> Objects.requireNonNull(job.runProcess())));
+        Map<Long, RunningProcess> processes = new HashMap<>(queuedCommands);
+        book.open().forEach(job -> processes.compute(job.number(), (_, _) -> job.runProcess()));
+        return processes;
     }
 
     /** The process ID of the command that {@code corelink run} has given each GPU to, if it started this long ago. */
     public synchronized Map<Integer, Long> commandsByGpu(Duration age) {
         Instant latest = clock.get().time().minus(age);
         Map<Integer, Long> commands = new HashMap<>();
-        for (OpenJob job : book.active()) {
+        for (OpenJob job : book.open()) {
             RunningProcess process = job.runProcess();
             if (process != null
                     && host.isRunning(process)
@@ -220,18 +216,12 @@ public final class JobRecorder implements AutoCloseable {
         return commands;
     }
 
-    /** The queued command was told to exit, so it won't ask again, even if it is suspended now. */
-    public synchronized void onRefused(RunningProcess process) {
-        onDisconnected(process);
-        book.ofRun(process).filter(OpenJob::isQueued).ifPresent(job -> book.end(job, job.localResult(clock.get())));
-    }
-
-    /** The wrapper of a detached job reports the exit of its command at that uptime. Returns that job when this is on disk. */
+    /** The wrapper of a detached job reports the exit of its command at that uptime. Returns that job. */
     public Optional<JobRecord> onReport(RunningProcess wrapper, int code, Duration uptime, LogEnd log) {
         Optional<JobRecord> reported = Optional.empty();
         synchronized (this) {
             Tick now = clock.get();
-            for (OpenJob job : book.active()) {
+            for (OpenJob job : book.open()) {
                 if (wrapper.equals(job.wrapper())) {
                     job.onReport(code, now.at(uptime).isAfter(now.time()) ? now.time() : now.at(uptime), log);
                     book.save(job);
@@ -239,31 +229,10 @@ public final class JobRecorder implements AutoCloseable {
                 }
             }
         }
-        store();
         return reported;
     }
 
-    /** The command no longer waits. Unless it has started or asks again, the job is cancelled when its process exits. */
-    public synchronized void onDisconnected(RunningProcess process) {
-        book.ofRun(process)
-                .filter(job -> book.setWaiting(job, false))
-                .filter(OpenJob::isQueued)
-                .ifPresent(job -> job.update(Set.of(), true, clock.get()));
-    }
-
-    /** Call this before the command starts, so that no exit is missed. Returns the job's number when its record is on disk. */
-    public long onStarted(RunRequest request, List<Integer> gpus) {
-        long number;
-        synchronized (this) {
-            OpenJob job = runJob(request, clock.get());
-            start(job, request.process(), gpus);
-            number = job.number();
-        }
-        store();
-        return number;
-    }
-
-    /** The same for a detached job that has its GPUs from Slurm. It takes over the record of its allocation, if that was seen first. */
+    /** Records a detached job that has its GPUs from Slurm, before its command starts. It takes over the record of its allocation, if that was seen first. */
     public long onStartedInSlurm(RunRequest request, JobLabels labels, List<Integer> gpus) {
         long number;
         synchronized (this) {
@@ -272,36 +241,28 @@ public final class JobRecorder implements AutoCloseable {
                     .or(() -> slurmJob(labels.slurmJob())
                             .filter(seen -> seen.runProcess() == null
                                     && seen.labels().user().equals(labels.user())))
-                    .orElseGet(() -> book.create(labels, now.time(), null, null, null, now));
+                    .orElseGet(() -> book.create(labels, now.time(), null, now));
             job.relabel(labels);
             job.setCommand(request.command());
             book.claim(job, request.process(), Objects.requireNonNull(request.wrapper()));
-            start(job, request.process(), gpus);
+            start(job, request.process(), now.time(), gpus);
+            book.publish(job);
             number = job.number();
         }
-        store();
+        // Slurm has the job and its GPUs either way.
+        var _ = store();
         return number;
     }
 
-    synchronized void start(OpenJob job, RunningProcess process, List<Integer> gpus) {
+    private void start(OpenJob job, RunningProcess process, Instant time, List<Integer> gpus) {
         Tick now = clock.get();
-        job.start(now.time(), gpus);
-        book.setWaiting(job, false);
+        job.start(time, gpus);
         if (!job.watches(process)) {
             attach(
                     job,
                     launchers.watch(
                             Launcher.of(process, Launcher.Evidence.CORELINK_RUN, Launcher.Kind.PLAIN), now.seconds()));
         }
-        book.publish(job);
-    }
-
-    private OpenJob runJob(RunRequest request, Tick now) {
-        Starter starter = request.wrapper() == null ? Starter.RUN : Starter.DETACHED;
-        JobLabels labels = JobLabels.of(starter, request.user(), request.name(), "", request.gpus());
-        return book.ofRun(request.process())
-                .orElseGet(() -> book.create(
-                        labels, now.at(request.since()), request.command(), request.process(), request.wrapper(), now));
     }
 
     /** CoreLink is about to send a signal. The process's job then counts as stopped, whatever its exit code. */
@@ -333,13 +294,26 @@ public final class JobRecorder implements AutoCloseable {
 
     /** Applies the node's latest sample, and checks which processes have exited. Called about once a second. */
     public void update(NodeState node) {
-        Runnable write;
+        boolean isDue;
         synchronized (this) {
             Tick now = clock.get();
+            sample = node;
             advance(node, now);
-            write = book.isFlushDue(now) ? flush(now, ServerState.RUNNING) : () -> {};
+            isDue = book.isCheckpointDue(now);
+            if (isDue) {
+                checkpoint(now, ServerState.RUNNING);
+            }
         }
-        write.run();
+        if (isDue || (journal.hasUnsaved() && !journal.isFailing())) {
+            var _ = store();
+        }
+    }
+
+    /** Checks now which processes have exited, because the next job waits for a result. */
+    public synchronized void settle() {
+        if (sample != null) {
+            advance(sample, clock.get());
+        }
     }
 
     private void advance(NodeState node, Tick now) {
@@ -354,7 +328,7 @@ public final class JobRecorder implements AutoCloseable {
         List<Reservation> slurm = node.host().reservations().reservations().stream()
                 .filter(each -> each.isOfSlurm() && !each.jobId().isEmpty())
                 .toList();
-        book.active().forEach(job -> followLease(job, holders.get(job.run()), now));
+        book.open().forEach(job -> followLease(job, holders.get(job.run()), now));
         launchers.update(node.gpus(), now.seconds());
         slurm.forEach(allocation -> onAllocation(allocation, now));
         launchers.all().stream()
@@ -364,7 +338,7 @@ public final class JobRecorder implements AutoCloseable {
                 .filter(gpu -> gpu.reading().processes() != null)
                 .map(Gpu::index)
                 .collect(Collectors.toSet());
-        for (OpenJob job : book.active()) {
+        for (OpenJob job : book.open()) {
             boolean isHeld = isHeld(job, holders, slurm);
             job.update(readable, isHeld, now);
             boolean isOutlived = !awaitsReport(job) && job.isOutlived(readable, now);
@@ -377,12 +351,15 @@ public final class JobRecorder implements AutoCloseable {
             if (result.isPresent()) {
                 queries.remove(job);
                 book.end(job, result.get());
+                if (job.runProcess() != null) {
+                    onEnd.accept(job.number());
+                }
             } else {
                 describe(job, now);
                 book.publish(job);
             }
         }
-        GpuConflicts.find(book.active(), node.gpus());
+        GpuConflicts.find(book.open(), node.gpus());
         outlived.values().removeIf(time -> time.plus(OUTLIVED_MEMORY).isBefore(now.time()));
         measure(node, seconds > MAX_SAMPLE_SECONDS ? 0 : seconds);
         stale.retain(slurm.stream().map(Reservation::jobId).toList());
@@ -402,9 +379,8 @@ public final class JobRecorder implements AutoCloseable {
 
     /** After its command has exited, a job goes on in whatever keeps its GPUs. */
     private void followLease(OpenJob job, @Nullable RunningProcess holder, Tick now) {
-        job.setHolder(job.isQueued() ? null : holder);
+        job.setHolder(holder);
         if (holder != null
-                && !job.isQueued()
                 && !job.watches(holder)
                 && host.isRunning(holder)
                 && launchers.all().stream()
@@ -417,9 +393,8 @@ public final class JobRecorder implements AutoCloseable {
     }
 
     private boolean isHeld(OpenJob job, Map<String, RunningProcess> holders, List<Reservation> slurm) {
-        RunningProcess process = job.runProcess();
-        if (process != null) {
-            return job.isQueued() ? host.isRunning(process) : holders.containsKey(job.run());
+        if (job.runProcess() != null) {
+            return holders.containsKey(job.run());
         }
         return job.labels().starter() == Starter.SLURM
                 && slurm.stream()
@@ -428,7 +403,7 @@ public final class JobRecorder implements AutoCloseable {
 
     private boolean awaitsReport(OpenJob job) {
         RunningProcess wrapper = job.wrapper();
-        return wrapper != null && !job.isQueued() && host.isRunning(wrapper);
+        return wrapper != null && host.isRunning(wrapper);
     }
 
     private void onAllocation(Reservation allocation, Tick now) {
@@ -437,7 +412,7 @@ public final class JobRecorder implements AutoCloseable {
             return;
         }
         // The job's processes can be seen before Slurm is asked.
-        List<OpenJob> seenFirst = book.active().stream()
+        List<OpenJob> seenFirst = book.open().stream()
                 .filter(job ->
                         job.labels().slurmJob().isEmpty() && job.labels().user().equals(allocation.user()))
                 .filter(job -> job.labels().starter() == Starter.SLURM
@@ -449,15 +424,13 @@ public final class JobRecorder implements AutoCloseable {
                             JobLabels.of(Starter.SLURM, allocation.user(), "", allocation.jobId(), 0),
                             now.time(),
                             null,
-                            null,
-                            null,
                             now)
                     .start(now.time(), allocation.gpus());
         }
     }
 
     private Optional<OpenJob> slurmJob(String id) {
-        return book.active().stream()
+        return book.open().stream()
                 .filter(job ->
                         job.labels().isSlurmJob() && job.labels().slurmJob().equals(id))
                 .findFirst();
@@ -494,8 +467,6 @@ public final class JobRecorder implements AutoCloseable {
                     JobLabels.of(isOfSlurm ? Starter.SLURM : Starter.OTHER, Pods.account(user), program, slurmJob, 0),
                     start,
                     command,
-                    null,
-                    null,
                     now);
             created.start(start, worker.gpus());
             host.container(worker.launcher().process()).ifPresent(created::runsIn);
@@ -548,7 +519,7 @@ public final class JobRecorder implements AutoCloseable {
     }
 
     private void measure(NodeState node, long seconds) {
-        Map<OpenJob, JobRecord> running = book.active().stream()
+        Map<OpenJob, JobRecord> running = book.open().stream()
                 .filter(OpenJob::isRunning)
                 .collect(Collectors.toMap(job -> job, OpenJob::toRecord));
         Map<Integer, Long> jobsOnGpu = running.values().stream()
@@ -565,7 +536,8 @@ public final class JobRecorder implements AutoCloseable {
      */
     public void onStopping() {
         if (detectShutdown(clock.get())) {
-            store();
+            checkpoint(clock.get(), ServerState.RUNNING);
+            var _ = store();
         }
     }
 
@@ -576,24 +548,24 @@ public final class JobRecorder implements AutoCloseable {
         return shutdown != null;
     }
 
-    private Runnable flush(Tick now, ServerState server) {
-        return shutdown == null ? book.flush(now, server) : book.flush(shutdown, ServerState.HOST_STOPPED);
+    private synchronized void checkpoint(Tick now, ServerState server) {
+        book.checkpoint(shutdown == null ? now : shutdown, shutdown == null ? server : ServerState.HOST_STOPPED);
     }
 
     /** Keeps the exits of the last second, too. */
     @Override
     public void close() {
-        Runnable write;
         synchronized (this) {
             Tick now = clock.get();
             launchers.update(List.of(), now.seconds());
-            book.open().forEach(job -> job.update(Set.of(), job.isQueued(), now));
+            book.open().forEach(job -> job.update(Set.of(), false, now));
             // A shutdown can also begin while the server is stopping.
             detectShutdown(now);
-            write = flush(now, ServerState.STOPPED);
+            checkpoint(now, ServerState.STOPPED);
+            sample = null;
             launchers.close();
             host.close();
         }
-        write.run();
+        var _ = store();
     }
 }

@@ -41,7 +41,7 @@ import org.corelink.node.owner.ProcessContainer;
 import org.corelink.node.slurm.SlurmStatus;
 import org.jspecify.annotations.Nullable;
 
-/** A job of this node that is queued or running. It collects what its launchers do into the next version of its record. One thread. */
+/** A job of this node that has started. It collects what its launchers do into the next version of its record. One thread. */
 final class OpenJob {
     /** A job can take this long to exit after it was killed. Later, it has survived that. */
     private static final Duration KILL_TIMEOUT = Duration.ofMinutes(10);
@@ -86,13 +86,11 @@ final class OpenJob {
     /** Whether its command has exited with an error or by a signal. */
     private boolean hasCommandFailed;
 
-    /** Whether this server has seen it wait. Otherwise, it may have run while no server has recorded that. */
-    private boolean wasSeenQueued;
-
     /** Whether Slurm has given it GPUs that couldn't be identified. */
     private boolean hasUnknownGpus;
 
     private @Nullable RunningProcess holder;
+    private Checkpoint.@Nullable Grant grant;
     private JobFindings findings;
     private List<RunningProcess> orphans = List.of();
 
@@ -115,6 +113,7 @@ final class OpenJob {
         reported = checkpoint.reported();
         stored = checkpoint.stored();
         holder = checkpoint.holder();
+        grant = checkpoint.grant();
         findings = job.findings();
         hasUnknownGpus = start != null && gpus.isEmpty();
     }
@@ -136,16 +135,6 @@ final class OpenJob {
         return runProcess;
     }
 
-    @Nullable
-    StoredRequest stored() {
-        return stored;
-    }
-
-    /** Whether it waits without a process. */
-    boolean isOnlyStored() {
-        return stored != null && runProcess == null;
-    }
-
     /** A runner has created the job's process, and the wrapper that waits for it. */
     void claim(RunningProcess process, RunningProcess supervisor) {
         runProcess = process;
@@ -156,21 +145,17 @@ final class OpenJob {
         command = other;
     }
 
-    void annotate(String note) {
-        command = command == null ? null : command.withNote(note);
-    }
-
     void addNote(String note) {
-        annotate(command == null ? note : (command.note() + " " + note).strip());
-    }
-
-    void onQueued() {
-        wasSeenQueued = true;
+        command = command == null ? null : command.withNote((command.note() + " " + note).strip());
     }
 
     /** {@code process} keeps its GPUs from {@code corelink run}; null for none. */
     void setHolder(@Nullable RunningProcess process) {
         holder = process;
+    }
+
+    void setGrant(Checkpoint.@Nullable Grant other) {
+        grant = other;
     }
 
     boolean hasLease() {
@@ -184,14 +169,6 @@ final class OpenJob {
     /** The value of {@code CORELINK_RUN} in its processes; empty unless {@code corelink run} started it. */
     String run() {
         return runProcess == null ? "" : RunRequest.run(runProcess);
-    }
-
-    Instant submitted() {
-        return submitted;
-    }
-
-    boolean isQueued() {
-        return start == null;
     }
 
     boolean isRunning() {
@@ -255,10 +232,6 @@ final class OpenJob {
         return isOwn;
     }
 
-    boolean isKilled() {
-        return killed != null;
-    }
-
     /** The wrapper of a detached job; null once it has reported. */
     @Nullable
     RunningProcess wrapper() {
@@ -291,7 +264,7 @@ final class OpenJob {
      * Applies what its launchers have done since the last call.
      *
      * @param readable the GPUs whose processes are known
-     * @param isHeld whether it is queued, or still has its GPUs from {@code corelink run} or Slurm
+     * @param isHeld whether it still has its GPUs from {@code corelink run} or Slurm
      */
     void update(Set<Integer> readable, boolean isHeld, Tick now) {
         for (LocalJob launcher : List.copyOf(launchers)) {
@@ -451,13 +424,6 @@ final class OpenJob {
     /** The result according to its processes, once all have exited. */
     JobResult localResult(Tick now) {
         Instant end = start != null && lastAlive.isBefore(start) ? start : lastAlive;
-        if (start == null && killed == null && !wasSeenQueued) {
-            return JobResult.unknown(end, now.time());
-        }
-        if (start == null) {
-            JobResult.Source source = killed == null ? JobResult.Source.KERNEL : JobResult.Source.CORELINK;
-            return new JobResult(JobState.STOPPED, JobResult.Cause.CANCELLED, null, source, end, now.time());
-        }
         JobResult result = JobResult.of(exit == null ? Exit.unknown(0) : exit, end, now.time());
         if (needsReport()) {
             Exit code = Exit.of(OptionalInt.of(Objects.requireNonNull(reported) << Byte.SIZE), "", false, 0);
@@ -502,6 +468,7 @@ final class OpenJob {
                 wrapper,
                 reported,
                 stored,
-                holder);
+                holder,
+                grant);
     }
 }

@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param end of its reservation at the latest; null for the end of the job
  * @param script the file that its command runs; empty for none
  * @param checksum of that file at the submission
+ * @param needs the files that must be there when it starts, which only tells jobs apart
+ * @param replaces the number of the job of this node that it reruns; 0 for none
  */
 public record StoredRequest(
         long uid,
@@ -25,16 +27,24 @@ public record StoredRequest(
         String search,
         @Nullable PeriodEnd end,
         String script,
-        String checksum) {
+        String checksum,
+        String needs,
+        long replaces) {
     /** A sweep has thousands of jobs with the same texts. */
     public StoredRequest {
         search = search.intern();
         script = script.intern();
         checksum = checksum.intern();
+        needs = needs.intern();
     }
 
     void write(JsonFields json) {
-        json.number("uid", uid).text("search", search).text("script", script).text("checksum", checksum);
+        json.number("uid", uid)
+                .text("search", search)
+                .text("script", script)
+                .text("checksum", checksum)
+                .text("needs", needs)
+                .number("replaces", replaces == 0 ? null : (Long) replaces);
         if (runner != null) {
             json.object("runner", fields -> Checkpoint.write(fields, runner));
         }
@@ -59,6 +69,13 @@ public record StoredRequest(
                                 .map(PeriodEnd.After::new)
                                 .orElse(null),
                 json.text("script").orElse(""),
-                json.text("checksum").orElse(""));
+                json.text("checksum").orElse(""),
+                json.text("needs").orElse(""),
+                json.number("replaces").orElse(0L));
+    }
+
+    /** What a job's log and details say if its script no longer has the checksum. */
+    public static String changed(String script) {
+        return script + " was changed between the job's submission and its start. The job got the new version.";
     }
 }

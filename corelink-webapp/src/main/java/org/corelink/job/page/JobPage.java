@@ -23,6 +23,7 @@ import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Quantity;
 import org.corelink.job.JobRecord;
+import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.Job.GpuKey;
@@ -34,6 +35,7 @@ import org.corelink.job.cluster.KillCommands;
 import org.corelink.job.cluster.Suspect;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntries;
+import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.list.JobUsage;
 import org.corelink.node.gpu.GpuMetric;
@@ -70,6 +72,7 @@ public class JobPage {
     private final @Nullable JobCells cells;
     private final boolean hasId;
     private final String reader;
+    private final String waiting;
     private final Instant now = Instant.now();
     private final JobHistory.Samples samples;
 
@@ -97,6 +100,14 @@ public class JobPage {
                         .of(keys(status), status.job().start(), Objects.requireNonNullElse(status.end(), now), now);
         line = status == null ? null : JobRow.of(status, console.get(EnergySource.class)::energy, zone, now);
         ClusterView view = console.view();
+        waiting = status == null || status.state() != JobState.QUEUED
+                ? ""
+                : JobList.of(tracker, JobPeriod.HOUR, view, now).entries().stream()
+                        .filter(entry -> entry.id().equals(status().job().id()) && entry.queue() != null)
+                        .map(entry -> "Position " + entry.queue().position() + " in the queue. "
+                                + entry.waitText(time -> String.valueOf(zone.localise(Quantity.time(time)))))
+                        .findFirst()
+                        .orElse("");
         Optional<JobStatus> active = Optional.ofNullable(status)
                 .filter(each -> !each.state().isOver() && each.job().hasStarted());
         usage = active.map(each -> JobUsage.of(view, each.job())).orElse(JobUsage.UNKNOWN);
@@ -121,6 +132,11 @@ public class JobPage {
         if (user.isEmpty() && !hasId) {
             FacesContext.getCurrentInstance().getExternalContext().redirect("usage");
         }
+    }
+
+    /** A queued job's position and reason; empty for others. */
+    public String getWaiting() {
+        return waiting;
     }
 
     public String getUser() {

@@ -30,6 +30,8 @@ public record SweepRow(List<JobEntry> jobs) {
     /** Two jobs are easier to read than their summary. */
     private static final int MIN_JOBS = 3;
 
+    private static final int MAX_REASONS = 3;
+
     /** A command line takes arguments of 16 KiB. */
     private static final int IDS_PER_ARGUMENT = 100;
 
@@ -124,6 +126,17 @@ public record SweepRow(List<JobEntry> jobs) {
     /** {@code "7 out of GPU memory, 2 exit code 1"}; empty without failures. */
     public String causes() {
         return JobFindings.countCauses(statuses().filter(JobStatus::hasFailed).map(SweepRow::cause));
+    }
+
+    /** Why its jobs are queued; empty if they only wait for other jobs. */
+    public String waitText() {
+        return jobs.stream()
+                .filter(job -> job.state() == JobEntry.State.QUEUED)
+                .map(JobEntry::detail)
+                .distinct()
+                .limit(MAX_REASONS)
+                .collect(Collectors.joining(" "))
+                .strip();
     }
 
     private static String cause(JobStatus status) {

@@ -19,4 +19,14 @@ public interface GpuChoice {
     default int severity(Gpu gpu) {
         return 0;
     }
+
+    /** Whether it can be suitable as soon as it is unused. */
+    default boolean couldAccept(Gpu gpu) {
+        return accepts(gpu);
+    }
+
+    /** Whether it is held back from this job after failures. */
+    default boolean isPaused(Gpu gpu) {
+        return false;
+    }
 }

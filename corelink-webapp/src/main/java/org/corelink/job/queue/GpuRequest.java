@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param wrapper the process that waits for a detached job of 0.03.0; null for any other
  */
 public record GpuRequest(
-        Ticket ticket,
+        QueueClient client,
         String user,
         String program,
         int count,
@@ -33,7 +33,7 @@ public record GpuRequest(
         @Nullable RunningProcess wrapper) {
     /** Whether it waits for a reboot that has been pending since that uptime. A detached job that this would lose doesn't. */
     boolean isAfter(@Nullable Duration reboot) {
-        boolean canWait = ticket instanceof Ticket.Job job ? job.survivesReboot() : wrapper == null;
+        boolean canWait = client.isCommand() ? wrapper == null : client.process() == null;
         return reboot != null && canWait && since.compareTo(reboot) > 0;
     }
 

@@ -38,6 +38,11 @@ public record GpuSearch(Query query, String user, Supplier<ClusterView> view) im
     }
 
     @Override
+    public boolean couldAccept(Gpu gpu) {
+        return view.get().self().stream().anyMatch(node -> couldMatch(node, gpu));
+    }
+
+    @Override
     public Availability availability(Gpu gpu) {
         return view.get().self().map(node -> node.availability(gpu)).orElse(Availability.of(Reason.NO_DATA));
     }

@@ -4,21 +4,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import org.corelink.job.local.RunRequest;
 import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.node.gpu.source.DeviceNodes;
-import org.corelink.node.linux.HostCounters;
 import org.corelink.node.linux.LinuxProcess;
-import org.corelink.node.linux.ProcStat;
 import org.corelink.node.linux.ProcessTable;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.owner.ProcessContainer;
-import org.corelink.node.syscall.ProcessEnd;
+import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.Impure;
+import org.corelink.shared.PrintableText;
 
 /**
  * Finds what a program has left running when its first process has ended.
@@ -28,7 +30,7 @@ import org.corelink.shared.Impure;
  * program's GPUs. Nothing else keeps them.
  */
 @Impure
-final class HostPrograms implements Programs {
+public final class HostPrograms {
 
     /** They inherit the variable from a shell with GPUs, outlive it, and use none. */
     private static final Set<String> AGENTS = Set.of(
@@ -36,68 +38,71 @@ final class HostPrograms implements Programs {
 
     private final ProcessTable table;
     private final DeviceNodes devices;
-    private final Runnable onFound;
-    private final Set<RunningProcess> watched = ConcurrentHashMap.newKeySet();
 
-    /**
-     * Looks under {@code root}, which is {@code /} outside tests.
-     *
-     * @param onFound called after each search, and when a watched process exits
-     */
-    HostPrograms(Path root, Runnable onFound) {
+    /** Looks under {@code root}, which is {@code /} outside tests. */
+    public HostPrograms(Path root) {
         this.table = ProcessTable.under(root);
         this.devices = new DeviceNodes(root);
-        this.onFound = onFound;
     }
 
-    @Override
-    public String boot() {
-        return new HostCounters(table.proc()).bootId();
-    }
-
-    @Override
-    public boolean isRunning(RunningProcess process) {
-        return process.isThere();
-    }
-
-    @Override
-    public boolean isSuspended(RunningProcess process) {
-        return table.get(process.pid()).stat().filter(ProcStat::isStopped).isPresent();
-    }
-
-    @Override
-    public void watch(RunningProcess process) {
-        if (watched.add(process)) {
-            Thread.ofPlatform().daemon().name("run-exit").start(() -> {
-                boolean hasExited = ProcessEnd.await(process.pid());
-                watched.remove(process);
-                if (hasExited) {
-                    onFound.run();
-                }
-            });
-        }
-    }
-
-    /** Searches on a thread of its own, because the kernel lets a reader wait for a process that hangs. */
-    @Override
-    public CompletableFuture<Optional<RunningProcess>> successor(Lease lease, List<Gpu> gpus, Set<Long> waiting) {
-        CompletableFuture<Optional<RunningProcess>> result = new CompletableFuture<>();
-        Thread.ofPlatform().daemon().name("run-end").start(() -> {
-            try {
-                result.complete(search(new Search(lease, gpus, waiting)));
-            } catch (RuntimeException e) {
-                result.completeExceptionally(e);
-            }
-            onFound.run();
-        });
-        return result;
-    }
-
-    /** The oldest process that belongs to the program. */
-    private Optional<RunningProcess> search(Search search) {
+    /**
+     * The oldest process that belongs to the program. The kernel lets a reader wait for a process that hangs.
+     *
+     * @param waiting the process IDs of queued commands; one that the program has started must not keep its GPUs
+     */
+    public Optional<RunningProcess> successor(Lease lease, List<Gpu> gpus, Set<Long> waiting) {
+        Search search = new Search(lease, gpus, waiting);
         return table.scan().stream()
                 .flatMap(source -> search.look(source).stream())
                 .min(Comparator.comparingLong(RunningProcess::start));
+    }
+
+    /** The jobs that have processes, according to the variables that these got from the queue of the node {@code name}. */
+    public Map<Long, Lease> liveJobs(String name, List<Gpu> gpus, Function<RunningProcess, String> users) {
+        Map<Long, Lease> jobs = new TreeMap<>();
+        for (LinuxProcess source : table.scan()) {
+            Map<String, String> variables = source.environment();
+            String id = variables.getOrDefault("CORELINK_JOB_ID", "");
+            String run = variables.getOrDefault(RunRequest.VARIABLE, "");
+            if (id.matches(Pattern.quote(name) + "/[1-9][0-9]{0,8}")
+                    && run.matches("[0-9]{1,10}\\.[0-9]{1,12}")
+                    && !AGENTS.contains(source.name())) {
+                List<Gpu> own = gpus.stream()
+                        .flatMap(gpu -> gpu.parts().stream())
+                        .filter(gpu -> isSelected(gpu, gpus, variables))
+                        .toList();
+                RunningProcess.find(source.pid())
+                        .filter(_ -> !own.isEmpty())
+                        .ifPresent(process -> jobs.merge(
+                                Long.valueOf(id.substring(name.length() + 1)),
+                                new Lease(
+                                        process,
+                                        run,
+                                        Lease.partsOf(own),
+                                        null,
+                                        new Reservation(
+                                                own.stream()
+                                                        .map(Gpu::index)
+                                                        .distinct()
+                                                        .toList(),
+                                                users.apply(process),
+                                                null,
+                                                PrintableText.clean(source.name(), Reservation.MAX_PURPOSE),
+                                                null,
+                                                Reservation.Scheduler.CORELINK,
+                                                "")),
+                                (one, other) ->
+                                        one.process().start() <= other.process().start() ? one : other));
+            }
+        }
+        return jobs;
+    }
+
+    private static boolean isSelected(Gpu gpu, List<Gpu> all, Map<String, String> variables) {
+        return GpuVendor.environment(List.of(gpu), all).entrySet().stream()
+                .allMatch(each -> List.of(
+                                variables.getOrDefault(each.getKey(), "").split(",", -1))
+                        .contains(each.getValue()));
     }
 
     private final class Search {

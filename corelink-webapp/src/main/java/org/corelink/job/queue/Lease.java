@@ -38,9 +38,13 @@ public record Lease(
         return Long.parseLong(run.substring(run.indexOf('.') + 1));
     }
 
+    RunningProcess firstProcess() {
+        return new RunningProcess(Long.parseLong(run.substring(0, run.indexOf('.'))), process.uid(), start());
+    }
+
     /** When the program started, as time since boot. */
     public Duration startedAfterBoot() {
-        return new RunningProcess(process.pid(), process.uid(), start()).sinceBoot();
+        return firstProcess().sinceBoot();
     }
 
     /** The names of all parts of these GPUs. */

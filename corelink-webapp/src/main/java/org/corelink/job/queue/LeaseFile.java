@@ -18,7 +18,7 @@ import org.corelink.shared.files.StateFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the leases so that they also survive a downgrade. The file {@code leases} has only what every release reads: the id, user id and
+ * Passes the leases from and to earlier releases. The file {@code leases} has only what every release reads: the id, user id and
  * start of the process, then the reservation. Anything more goes into {@code lease-details}, which earlier releases leave alone:
  *
  * <pre>4711 1000 86400 boot=BOOT_ID run=4711.86400 parts=MIG-1,MIG-2 last=90000 doubt=</pre>
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * A lease without details is that of a whole GPU, held by the first process of its job. Earlier releases set {@code doubt}
  * if the process only perhaps belonged to the job, and such a lease goes back to the job's first process. One thread.
  */
-final class LeaseFile {
+public final class LeaseFile {
     private static final int MAX_BYTES = 1 << 20;
 
     private static final String PROCESS = "(?<process>(?<pid>[0-9]{1,10}) (?<uid>[0-9]{1,10}) (?<start>[0-9]{1,18}))";
@@ -46,19 +46,19 @@ final class LeaseFile {
     private final String boot;
 
     /** @param boot identifies the current boot of the host; leases of another one are over */
-    LeaseFile(Path data, String boot) {
+    public LeaseFile(Path data, String boot) {
         leaseFile = new StateFile(
                 data.resolve("leases"),
                 MAX_BYTES,
-                "running jobs will lose their claim on their GPUs when CoreLink restarts");
+                "running jobs will lose their claim on their GPUs after a downgrade");
         detailFile = new StateFile(
                 data.resolve("lease-details"),
                 MAX_BYTES,
-                "after a restart, a job's GPUs are released when its first process exits");
+                "after a downgrade, a job's GPUs are released when its first process exits");
         this.boot = boot;
     }
 
-    List<Lease> load() {
+    public List<Lease> load() {
         List<String> lines = new ArrayList<>(leaseFile.read().lines().toList());
         if (!lines.isEmpty()
                 && lines.getFirst().startsWith(BOOT_LINE)
@@ -118,7 +118,7 @@ final class LeaseFile {
     }
 
     /** A crash between the two writes only costs a lease its details. Returns whether both have succeeded. */
-    boolean store(List<Lease> leases) {
+    public boolean store(List<Lease> leases) {
         boolean hasDetails =
                 detailFile.write(leases.stream().map(this::detailLine).collect(Collectors.joining()));
         return leaseFile.write(leases.stream()

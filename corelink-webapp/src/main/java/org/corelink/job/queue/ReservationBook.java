@@ -7,17 +7,11 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.corelink.job.QueueOrder;
-import org.corelink.job.local.HeldRun;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuProcess;
-import org.corelink.node.linux.RunningProcess;
-import org.corelink.node.linux.Uptime;
 import org.corelink.node.owner.UserName;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
@@ -25,7 +19,6 @@ import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.node.reservation.Reservations;
 import org.corelink.node.reservation.Reservations.Change;
 import org.corelink.shared.Impure;
-import org.corelink.shared.PrintableText;
 import org.corelink.shared.files.StateFile;
 import org.jspecify.annotations.Nullable;
 
@@ -45,22 +38,19 @@ public final class ReservationBook {
     private final StateFile file;
     private final Supplier<Moment> clock;
     private final Supplier<List<Reservation>> jobs;
-    private final Leases leases;
     private volatile List<Reservation> current = List.of();
-    private volatile Runnable queueListener = () -> {};
+    private volatile Supplier<List<Lease>> leases = List::of;
+    private volatile List<Gpu> gpus = List.of();
+    /** When these were read, after the start of the host. */
+    private volatile Duration read = Duration.ZERO;
+
+    private volatile @Nullable Duration restart;
+    /** The stored reservations, and one that is being made. */
+    private volatile Reservations binding;
 
     // Guarded by this.
     private Reservations stored;
-    private List<Gpu> gpus = List.of();
-
-    /** When these were read, after the start of the host. */
-    private Duration read = Duration.ZERO;
-
-    /** Until then, no GPU is given. */
-    private Duration opening = Duration.ZERO;
-
-    private @Nullable Duration restart;
-    private boolean isChangedBetween;
+    private Runnable awaitQueue = () -> {};
 
     /** When a process of the user was last seen, by reserved GPU. */
     private final Map<Integer, Instant> used = new HashMap<>();
@@ -71,16 +61,15 @@ public final class ReservationBook {
      * @param jobs what Slurm has allocated now; must not block
      */
     public ReservationBook(Path data, Supplier<List<Reservation>> jobs) {
-        this(data, () -> new Moment(Instant.now(), Uptime.now()), jobs, null);
+        this(data, QueueClock::now, jobs);
     }
 
-    /** @param programs null for those of this host */
-    ReservationBook(Path data, Supplier<Moment> clock, Supplier<List<Reservation>> jobs, @Nullable Programs programs) {
+    ReservationBook(Path data, Supplier<Moment> clock, Supplier<List<Reservation>> jobs) {
         file = new StateFile(data.resolve(FILE), MAX_BYTES, "reservations will be lost when CoreLink restarts");
         this.clock = clock;
         this.jobs = jobs;
         stored = new Reservations(load(file));
-        leases = new Leases(data, programs == null ? new HostPrograms(Path.of("/"), this::onEnd) : programs);
+        binding = stored;
         stored.all().forEach(each -> {
             if (each.unusedSince() != null) {
                 each.gpus().forEach(gpu -> used.put(gpu, each.unusedSince()));
@@ -100,92 +89,49 @@ public final class ReservationBook {
         return current;
     }
 
-    /** The process that keeps the GPUs of each job of {@code corelink run}, by {@link Lease#run}. Doesn't block. */
-    public Map<String, RunningProcess> holders() {
-        return leases.holders();
+    /** {@code barrier} returns when the queue has seen the present {@link #sample}, and {@code held} has all its leases up to then. */
+    public synchronized void useQueue(Supplier<List<Lease>> held, Runnable barrier) {
+        leases = held;
+        awaitQueue = barrier;
     }
 
     /**
-     * The newest reading of the GPUs.
+     * The newest reading of the GPUs. One thread; doesn't block.
      *
      * @param age since it was read
      */
-    public synchronized void onGpus(List<Gpu> newest, Duration age) {
+    public void onGpus(List<Gpu> newest, Duration age) {
         gpus = newest;
-        leases.onGpus(newest);
         // A reading arrives with each new state, and each time with another delay. It must not become older than an end
         // that it has shown.
-        Duration time = clock.get().uptime().minus(age);
-        if (time.compareTo(read) > 0) {
-            boolean wasOutdated = isOutdated();
-            read = time;
-            if (wasOutdated) {
-                queueListener.run();
-            }
-        }
+        read = Collections.max(List.of(read, clock.get().uptime().minus(age)));
     }
 
-    /** The listener is called whenever a queued request may be able to start. It must not block. */
-    public synchronized void restoreQueue(
-            QueueOrder order, List<GpuRequest> requests, List<String> starts, Runnable listener) {
-        leases.restore(order, requests, starts, clock.get());
-        queueListener = listener;
-    }
-
-    /** The stored requests whose commands haven't connected yet. */
-    public synchronized List<Ticket> absent() {
-        return List.copyOf(leases.absent());
-    }
-
-    /** The jobs for which GPUs are being kept, in order. Doesn't block. */
-    public List<Ticket.Job> due() {
-        return leases.due();
-    }
-
-    /** The number of queued requests. */
-    public synchronized int size() {
-        return leases.unsorted().size();
-    }
-
-    /** The number of those that match. */
-    public synchronized long count(Predicate<GpuRequest> filter) {
-        return leases.unsorted().stream().filter(filter).count();
-    }
-
-    /**
-     * Gives no GPU in this time. After a restart of the console, commands that have waited before return first, so that they keep their places.
-     */
-    public synchronized void openAfter(Duration time) {
-        opening = clock.get().uptime().plus(time);
-    }
-
-    /** Whether GPUs are given now. */
-    public synchronized boolean isOpen() {
-        return clock.get().uptime().compareTo(opening) >= 0;
-    }
-
-    /** Whether a program has ended since the newest reading, so that its GPUs are perhaps free. */
-    public synchronized boolean isOutdated() {
-        return leases.isOlderThanAnEnd(read);
+    /** What the queue decides by. Doesn't block. */
+    public QueueEvent.Sample sample(Instant now, boolean isOpen) {
+        // The GPUs must be at least as new as this.
+        Duration time = read;
+        return new QueueEvent.Sample(gpus, time, withJobs(binding.at(now).all(), jobs.get()), restart, isOpen);
     }
 
     /** Since when this node waits for a restart, after the start of the host; null if it does not. */
-    public synchronized void setRestart(@Nullable Duration since) {
+    public void setRestart(@Nullable Duration since) {
         restart = since;
     }
 
-    /** Whether a request waits until the node has restarted. */
-    public synchronized boolean isAfterRestart(GpuRequest request) {
+    public boolean isAfterRestart(GpuRequest request) {
         return request.isAfter(restart);
     }
 
-    public synchronized boolean isRestartPending() {
+    public boolean isRestartPending() {
         return restart != null;
     }
 
     /** The programs that have one of these GPUs. */
-    public synchronized List<Lease> programs(List<Integer> indexes) {
-        return leases.of(indexes);
+    public List<Lease> programs(List<Integer> indexes) {
+        return leases.get().stream()
+                .filter(lease -> lease.reservation().hasAny(indexes))
+                .toList();
     }
 
     /** The current reservations that users have made, including those on GPUs that a job is using. */
@@ -205,10 +151,18 @@ public final class ReservationBook {
      */
     public synchronized ReservationAnswer apply(ReservationRequest request, boolean isOperator) {
         Set<Integer> present = Set.copyOf(present());
+        Instant now = clock.get().time();
+        // What a job hides for a time stays reserved after its end.
+        Change change = stored.apply(request, present, isOperator, now);
+        if (change.answer() == ReservationAnswer.DONE && !request.isEnd()) {
+            // From here on, no other user's job starts on these GPUs.
+            binding = change.after();
+            awaitQueue.run();
+        }
         ReservationAnswer answer = withJobs(
                         stored.all(),
-                        allocated(leases.reservations(), clock.get().time()))
-                .apply(request, present, isOperator, clock.get().time())
+                        allocated(leases.get().stream().map(Lease::reservation).toList(), now))
+                .apply(request, present, isOperator, now)
                 .answer();
         // A job on reserved GPUs doesn't keep their owner from extending or releasing the reservation.
         boolean isOwn = request.gpus().stream()
@@ -216,98 +170,13 @@ public final class ReservationBook {
                         .anyMatch(
                                 each -> each.gpus().contains(gpu) && each.user().equals(request.user())));
         if (answer == ReservationAnswer.DONE || isOwn) {
-            // What a job hides for a time stays reserved after its end.
-            Change change =
-                    stored.apply(request, present, isOperator, clock.get().time());
             boolean isStored = change.answer() != ReservationAnswer.DONE
                     || store(change.after().all());
             answer = isStored ? change.answer() : ReservationAnswer.FAILED;
         }
+        binding = stored;
         look();
         return answer;
-    }
-
-    /** Puts a request in the line for GPUs, which it gets at once if enough are free. */
-    public synchronized void add(GpuRequest request) {
-        leases.add(request, clock.get());
-        // With the first request, the running programs begin to be watched.
-        if (size() == 1 || !leases.holdAll(gpus)) {
-            isChangedBetween = look();
-        }
-    }
-
-    /** Frees the GPUs of jobs that are over, by {@link Lease#run}. The next {@link #look} hands them out. */
-    public synchronized void endRuns(Set<String> runs) {
-        leases.endRuns(runs, clock.get());
-    }
-
-    /** Gives running jobs their GPUs if the stored leases lack them. Call it before the queue opens. */
-    public synchronized void recover(List<HeldRun> jobs) {
-        leases.recover(jobs.stream()
-                .map(job -> new Lease(
-                        job.holder(),
-                        job.run(),
-                        List.of(),
-                        null,
-                        new Reservation(
-                                job.gpus(),
-                                job.user(),
-                                null,
-                                PrintableText.clean(job.name(), Reservation.MAX_PURPOSE),
-                                null,
-                                true)))
-                .toList());
-        isChangedBetween = look();
-    }
-
-    /** Call this once a second. */
-    public synchronized void storeLeases() {
-        leases.storeIfNeeded();
-    }
-
-    /** Removes requests from the queue. The next {@link #look} hands out what they were keeping. */
-    public synchronized void remove(Ticket ticket) {
-        leases.remove(ticket);
-    }
-
-    /**
-     * The GPUs of a request whose program has not started; empty if it still waits. If a job has got one of them in the meantime, the request
-     * returns them.
-     */
-    public synchronized Optional<Lease> lease(GpuRequest request, RunningProcess process) {
-        if (leases.of(process).filter(this::isAllocated).isPresent()) {
-            leases.release(process, clock.get());
-            add(request);
-        }
-        return leases.of(process);
-    }
-
-    public synchronized Optional<Lease> lease(RunningProcess process) {
-        return leases.of(process);
-    }
-
-    /** Gives this process the GPUs of a queued job if that can start now. Otherwise, the job stays in its place. */
-    public synchronized Optional<Lease> claim(GpuRequest request, RunningProcess process) {
-        // It asks again if the last server has stopped in between.
-        leases.release(process, clock.get());
-        leases.withClaim(request.ticket(), process, () -> isChangedBetween = look());
-        return lease(request, process);
-    }
-
-    private boolean isAllocated(Lease lease) {
-        return jobs.get().stream()
-                .anyMatch(job ->
-                        !Collections.disjoint(job.gpus(), lease.reservation().gpus()));
-    }
-
-    /** The requests that wait for GPUs, the next one first. */
-    public synchronized List<GpuRequest> line() {
-        return leases.line();
-    }
-
-    /** The queue as this node publishes it. */
-    public synchronized QueueReading queue() {
-        return leases.reading();
     }
 
     /** What runs now. A job that has outlived its end, because its time limit was raised or it is slow to exit, has no known end. */
@@ -335,49 +204,29 @@ public final class ReservationBook {
     }
 
     /**
-     * Ends reservations whose time or program has ended, gives free GPUs to waiting requests, and notes which reservations are unused.
+     * Ends reservations whose time or program has ended, and notes which reservations are unused.
      * Returns whether anything is different now.
      */
     public synchronized boolean look() {
-        if (isEmpty() && !isChangedBetween) {
+        if (current.isEmpty()
+                && stored.all().isEmpty()
+                && leases.get().isEmpty()
+                && jobs.get().isEmpty()) {
             return false;
         }
-        Moment moment = clock.get();
-        Instant now = moment.time();
+        Instant now = clock.get().time();
         List<Reservation> reserved = lookAtStored(now);
-        Map<String, RunningProcess> before = leases.holders();
-        List<Ticket.Job> wereDue = leases.due();
-        leases.endOld(gpus, moment);
-        if (isOpen()) {
-            leases.assign(new Leases.Offer(gpus, read, withJobs(reserved, jobs.get()), restart), moment);
-        }
-        if (!leases.holders().equals(before) || !leases.due().equals(wereDue)) {
-            queueListener.run();
-        }
-        List<Reservation> programs =
-                leases.reservations().stream().map(each -> observed(each, now)).toList();
+        List<Reservation> programs = leases.get().stream()
+                .map(each -> observed(each.reservation(), now))
+                .toList();
         used.keySet()
                 .retainAll(Stream.concat(reserved.stream(), programs.stream())
                         .flatMap(each -> each.gpus().stream())
                         .toList());
         List<Reservation> next = withJobs(reserved, allocated(programs, now)).all();
-        boolean isChanged = isChangedBetween || !next.equals(current);
-        isChangedBetween = false;
+        boolean isChanged = !next.equals(current);
         current = next;
         return isChanged;
-    }
-
-    private boolean isEmpty() {
-        return current.isEmpty()
-                && stored.all().isEmpty()
-                && leases.isEmpty()
-                && leases.due().isEmpty()
-                && jobs.get().isEmpty();
-    }
-
-    /** Gives the GPUs of a program that has ended to the next one; the next look reports the change. */
-    private synchronized void onEnd() {
-        isChangedBetween = look();
     }
 
     private List<Reservation> lookAtStored(Instant now) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +27,6 @@ import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.NodeSources.NodeSource;
 import org.corelink.node.label.RestartNotice;
-import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationReading;
@@ -104,17 +102,10 @@ public final class ReservationService implements ReservationControl {
     }
 
     /** What this node publishes about reservations that begin later. */
-    public PlanReading plans() {
+    public PlanReading plans(QueueReading queue) {
         return exchange.plans(
                 plans.plans(),
-                queue().groups().stream()
-                        .map(QueueReading.Group::user)
-                        .distinct()
-                        .toList());
-    }
-
-    public QueueReading queue() {
-        return book.queue();
+                queue.groups().stream().map(QueueReading.Group::user).distinct().toList());
     }
 
     public ReservationReading reading() {
@@ -124,15 +115,6 @@ public final class ReservationService implements ReservationControl {
     /** The queue for {@code corelink run} works on it too. */
     public ReservationBook book() {
         return book;
-    }
-
-    public Map<String, RunningProcess> holders() {
-        return book.holders();
-    }
-
-    /** How many jobs wait for GPUs of this node, without those that are just starting. */
-    public int waiting() {
-        return Math.max(0, book.size() - book.due().size());
     }
 
     /** Reads whether a restart waits in the line for GPUs. Blocks. */
@@ -150,7 +132,6 @@ public final class ReservationService implements ReservationControl {
         if (book.look() || hasBegun) {
             publish.run();
         }
-        book.storeLeases();
     }
 
     /**

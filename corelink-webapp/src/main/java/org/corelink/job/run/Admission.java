@@ -25,21 +25,12 @@ record Admission(RunMessages messages, Accounts accounts) {
     /** A driver can take a minute to wake its GPUs. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
-    /** How long {@code --no-wait} waits for a sample of GPUs that were just returned. */
-    private static final Duration SAMPLE_TIMEOUT = Duration.ofSeconds(5);
-
     static void awaitStart(BooleanSupplier isStarted) throws InterruptedException, CommandException {
         if (!await(START_TIMEOUT, isStarted)) {
             throw new CommandException(
                     CommandException.UNAVAILABLE,
                     "CoreLink hasn't been able to read this node's GPUs. Check them with nvidia-smi.");
         }
-    }
-
-    /** Returns when the job has its GPUs, or when it's known which are free. */
-    void awaitSample(BooleanSupplier hasGpus) throws InterruptedException {
-        var _ = await(
-                SAMPLE_TIMEOUT, () -> hasGpus.getAsBoolean() || !messages.book().isOutdated());
     }
 
     /** Returns whether the condition came true in time. */

@@ -11,7 +11,7 @@ import org.corelink.shared.Impure;
 final class LineChannel {
     private static final System.Logger LOG = System.getLogger(LineChannel.class.getName());
 
-    final SocketChannel socket;
+    private final SocketChannel socket;
 
     LineChannel(SocketChannel socket) throws IOException {
         this.socket = socket;
@@ -31,6 +31,13 @@ final class LineChannel {
         }
         close();
         return false;
+    }
+
+    /** The same, and closes the connection. */
+    synchronized boolean sendLast(String lines) {
+        boolean isSent = send(lines);
+        close();
+        return isSent;
     }
 
     /** Whether the client is still there. It sends nothing more, so anything to read is the end of its connection. */

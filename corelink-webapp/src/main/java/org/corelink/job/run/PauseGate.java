@@ -31,7 +31,7 @@ final class PauseGate {
     /** The numbers of the last jobs on each GPU that have failed or may fail, oldest first. */
     private final Map<Place, List<Long>> streaks = new HashMap<>();
 
-    private Set<Place> paused = Set.of();
+    private volatile Set<Place> paused = Set.of();
 
     private record Place(String user, int gpu) {}
 
@@ -40,6 +40,16 @@ final class PauseGate {
         @Override
         public boolean accepts(Gpu gpu) {
             return search.accepts(gpu);
+        }
+
+        @Override
+        public boolean couldAccept(Gpu gpu) {
+            return search.couldAccept(gpu);
+        }
+
+        @Override
+        public boolean isPaused(Gpu gpu) {
+            return gate.paused.contains(new Place(search.user(), gpu.index()));
         }
 
         @Override

@@ -9,17 +9,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
+import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.GpuRequest;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.queue.Lease;
+import org.corelink.job.queue.NodeQueue;
+import org.corelink.job.queue.QueueEffect.Outcome;
 import org.corelink.job.queue.ReservationBook;
 import org.corelink.job.reservation.GpuHolders;
 import org.corelink.job.reservation.NodeNames;
@@ -32,11 +36,14 @@ import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.shared.Impure;
 import org.corelink.shared.text.PeriodEnd;
+import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.TerminalTime;
 
 /** What the queue tells {@code corelink run}. */
 @Impure
-public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
+public record RunMessages(ReservationBook book, Supplier<ClusterView> view, BooleanSupplier isOpen) {
+    public static final String STORAGE = "its data directory is full, read-only or not responding";
+
     /** Programs that leave the choice of their GPUs to a server. */
     private static final Set<String> ENGINES = Set.of("docker", "podman", "nerdctl");
 
@@ -46,35 +53,45 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
             "su", "su - USER -c 'corelink run -n %d -- COMMAND'",
             "ssh", "corelink run --node NODE -n %d -- COMMAND");
 
-    static final int MAX_JOBS = 2_000;
-
-    /** A user with fewer queued jobs can also add to a queue that others have filled. */
-    private static final int MIN_USER_JOBS = 20;
-
     NodeView self() {
         return view.get().self().orElseThrow();
     }
 
     /** Whether the server has read its GPUs and gives them out, which takes some seconds after its start. */
     boolean isReady() {
-        return book.isOpen()
-                && view.get().self().filter(self -> self.state().hasReadGpus()).isPresent();
+        return isOpen.getAsBoolean() && hasReadGpus();
+    }
+
+    boolean hasReadGpus() {
+        return view.get().self().filter(self -> self.state().hasReadGpus()).isPresent();
     }
 
     String id(long number) {
         return self().name() + "/" + number;
     }
 
-    /** Why the queue takes no more of this user's jobs; empty if it does. */
-    Optional<String> fullFor(String user) {
-        return book.size() >= MAX_JOBS && book.count(request -> request.user().equals(user)) >= MIN_USER_JOBS
-                ? Optional.of("The queue on " + self().name() + " is full (" + Quantity.count(MAX_JOBS)
-                        + " jobs). Try again later, or cancel jobs: corelink kill mine queued")
-                : Optional.empty();
-    }
-
-    String noneFree() {
-        return "Not enough free GPUs on " + self().name() + " right now.";
+    /** Why the queue hasn't taken a job. */
+    CommandException refusal(Outcome outcome) {
+        return switch (outcome) {
+            case FULL ->
+                new CommandException(
+                        CommandException.NONE_FREE,
+                        "The queue on " + self().name() + " is full (" + Quantity.count(NodeQueue.MAX_JOBS)
+                                + " jobs). Try again later, or cancel jobs: corelink kill mine queued");
+            case NOT_STORED ->
+                new CommandException(
+                        CommandException.UNAVAILABLE,
+                        "CoreLink can't store the job, because " + STORAGE
+                                + ". Nothing was started. Ask an admin to check CoreLink's log.");
+            case WITHDRAWN ->
+                new CommandException(
+                        CommandException.UNAVAILABLE,
+                        "CoreLink restarted during the submission, and the job has left the queue since. Nothing was"
+                                + " started. Try again.");
+            default ->
+                new CommandException(
+                        CommandException.NONE_FREE, "Not enough free GPUs on " + self().name() + " right now.");
+        };
     }
 
     /** For a question with an end. */
@@ -97,6 +114,7 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
         Instant now = Instant.now();
         Instant boot = now.minus(Uptime.now());
         // The book is ahead of the view, which may not have a job that has just started.
+        var _ = book.look();
         NodeView shown = self();
         NodeView node = new NodeView(
                 shown.id(),
@@ -184,13 +202,18 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view) {
 
     String position(GpuRequest request, int position) {
         return "Queued for " + counted(request.count(), "GPU") + " on " + self().name() + " (position " + position
-                + ")." + delay(request);
+                + ").";
     }
 
     /** What keeps it waiting besides other jobs; may be empty. */
-    String delay(GpuRequest request) {
-        return (book.isAfterRestart(request) ? " The node will reboot first, once its running jobs finish." : "")
-                + (self().maintenance(Instant.now()).isPresent() ? " Waiting for maintenance to end." : "");
+    String delay(GpuRequest request, boolean isStorageFailing) {
+        return sentence(book.isAfterRestart(request), WaitReason.Kind.REBOOT)
+                + sentence(self().maintenance(Instant.now()).isPresent(), WaitReason.Kind.MAINTENANCE)
+                + sentence(isStorageFailing, WaitReason.Kind.STORAGE);
+    }
+
+    private static String sentence(boolean applies, WaitReason.Kind kind) {
+        return applies ? " " + WaitReason.of(kind).describe() : "";
     }
 
     /** The lines that start the command. {@code program} is its file name, or empty for a shell. */

@@ -5,11 +5,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.job.local.LogEnd;
 import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.GpuSearch;
+import org.corelink.job.queue.QueueEffect.Outcome;
+import org.corelink.job.queue.QueueEffect.Reply;
+import org.corelink.job.queue.QueueSnapshot;
 import org.corelink.job.reservation.ReservationService.Accounts;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.RunningProcess;
@@ -33,31 +35,32 @@ public final class RunService {
 
     static final int MAX_EXIT_CODE = 255;
 
-    private final RunQueue queue;
+    private final QueueServer queue;
     private final JobRecorder recorder;
     private final RunMessages messages;
     private final Admission admission;
     private final SlurmService slurm;
 
-    public RunService(
-            RunQueue queue, JobRecorder recorder, RunMessages messages, Accounts accounts, SlurmService slurm) {
+    public RunService(QueueServer queue, JobRecorder recorder, Accounts accounts, SlurmService slurm) {
         this.slurm = slurm;
         this.queue = queue;
         this.recorder = recorder;
-        this.messages = messages;
+        messages = queue.messages;
         admission = new Admission(messages, accounts);
     }
 
     public List<LocalCommand> commands() {
-        List<QueueProtocol.Request> requests = new ArrayList<>(new RunnerService(queue.detached, recorder).requests());
-        requests.addAll(new SubmitService(queue.detached, recorder.stored(), admission, slurm).requests());
+        List<QueueProtocol.Request> requests = new ArrayList<>(new RunnerService(queue, recorder).requests());
+        RerunService reruns = new RerunService(queue, recorder.records());
+        requests.addAll(reruns.requests());
+        requests.addAll(new SubmitService(queue, recorder.records(), reruns, admission, slurm).requests());
         requests.addAll(slurm.requests());
         requests.add(QueueProtocol.Request.of(
                 "run", RunQuestion.FIELDS + " " + SlurmService.FIELDS, (message, client, connection) -> {
                     RunQuestion question = RunQuestion.of(message);
                     RunRequest job = question.toRequest(client, null);
                     // A command that was queued before the setting was changed keeps its position.
-                    if (recorder.isOpen(client) || !slurm.handOver(message, question, job, connection)) {
+                    if (queue.knows(client) || !slurm.handOver(message, question, job, connection)) {
                         answer(question, job, connection);
                     }
                 }));
@@ -78,14 +81,16 @@ public final class RunService {
         int code = (int) Math.min(MAX_EXIT_CODE, connection.readNumber());
         Duration uptime = Duration.ofSeconds(connection.readNumber());
         wrapper.ifPresent(process -> recorder.onReport(process, code, uptime, LogEnd.NONE));
-        connection.send("ok");
+        if (recorder.store()) {
+            connection.send("ok");
+        }
     }
 
     private void serve(LocalConnection connection) throws IOException, InterruptedException {
         QueueProtocol.reportRefusal(connection, () -> {
             RunQuestion question = RunQuestion.read(connection.input());
             RunningProcess process = QueueProtocol.client(question.pid(), connection);
-            if (!recorder.isOpen(process) && question.waited().compareTo(RETURN) < 0) {
+            if (!queue.knows(process) && question.waited().compareTo(RETURN) < 0) {
                 slurm.refuseNewJob();
             }
             answer(
@@ -111,9 +116,8 @@ public final class RunService {
         boolean hasWaited = question.waits()
                 && !question.submission().isDetached()
                 && question.waited().compareTo(RETURN) >= 0;
-        boolean isNew = !recorder.isOpen(job.process()) && (!hasWaited || messages.isReady());
-        Admission.awaitStart(
-                isNew ? messages::isReady : () -> messages.view().get().self().isPresent());
+        boolean isNew = !queue.knows(job.process()) && (!hasWaited || messages.isReady());
+        Admission.awaitStart(isNew ? messages::isReady : messages::hasReadGpus);
         if (isNew) {
             admission.check(question, job, search, hasWaited);
             admission.warnOfSlurm(connection);
@@ -121,26 +125,17 @@ public final class RunService {
         if (question.end() != null) {
             connection.send("say " + RunMessages.limit(question) + "\nfor " + question.endText());
         }
-        WaitingRun run = new WaitingRun(question, job, search, connection.handOver());
-        OptionalLong number = queue.add(run);
-        if (number.isPresent() && run.isDetached()) {
-            if (isNew) {
-                recorder.store();
-            }
-            run.sendId(messages.id(number.getAsLong()));
-        } else if (number.isPresent() && isNew) {
-            queue.introduce(run);
+        RunConnection run = new RunConnection(question, job, search, new LineChannel(connection.handOver()));
+        Reply reply = queue.submit(run);
+        QueueSnapshot snapshot = queue.snapshot();
+        if (reply.outcome() != Outcome.DONE) {
+            run.say(reply.outcome() == Outcome.NONE_FREE ? admission.details(question, job, search) : List.of());
+            queue.refuse(run, messages.refusal(reply.outcome()));
+        } else if (run.isDetached()) {
+            run.sendId(messages.id(reply.numbers().getFirst()));
+        } else if (isNew && snapshot.positions().get(run.request.client()) instanceof Integer position) {
+            run.report(position, snapshot.isStorageFailing(), messages);
             run.say(admission.details(question, job, search));
-        } else if (!question.waits()) {
-            giveUp(run);
-        }
-    }
-
-    private void giveUp(WaitingRun run) throws InterruptedException {
-        admission.awaitSample(() -> !queue.isWaiting(run));
-        if (queue.withdraw(run)) {
-            run.say(admission.details(run.question, run.job, run.search));
-            run.refuse(CommandException.NONE_FREE, messages.noneFree());
         }
     }
 }

@@ -9,10 +9,12 @@ import org.corelink.job.Exit;
 import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
 import org.corelink.job.JobRecord;
-import org.corelink.job.JobResult.Cause;
-import org.corelink.job.JobState;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.job.local.LogEnd;
+import org.corelink.job.local.SystemState;
+import org.corelink.job.queue.QueueClient;
+import org.corelink.job.queue.QueueClient.Presence;
+import org.corelink.job.queue.QueueEvent;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.ProcessContext;
 import org.corelink.node.linux.RunningProcess;
@@ -22,7 +24,7 @@ import org.corelink.ui.terminal.LocalConnection;
 
 /** Serves the requests of {@code lib/runner}. */
 @Impure
-record RunnerService(DetachedQueue queue, JobRecorder recorder) {
+record RunnerService(QueueServer queue, JobRecorder recorder) {
     private static final int MAX_SIGNAL = 64;
 
     /** An uncaught C++ exception raises it, as in NCCL's watchdog. */
@@ -45,50 +47,44 @@ record RunnerService(DetachedQueue queue, JobRecorder recorder) {
                     "This runner is in a sandbox, so it gets no jobs. Remove such settings from "
                             + RunnerUnit.name(client.uid()) + ".");
         }
-        queue.connect(
+        QueueClient runner = queue.runners.connect(
                 client,
                 new Runner.Connection(new LineChannel(connection.handOver()), message.text("context"), context));
-    }
-
-    private Optional<QueuedJob> job(QueueMessage message, RunningProcess client) throws CommandException {
-        return queue.find(message.number("job"), client, message.text("file"));
+        queue.thread.post(new QueueEvent.Contact(runner, Presence.CONNECTED, ""));
     }
 
     private void claim(QueueMessage message, RunningProcess client, LocalConnection connection)
             throws IOException, InterruptedException, CommandException {
-        String program = RunQuestion.fileName(message.text("program"));
-        Optional<QueuedJob> job = job(message, client);
-        if (job.isEmpty()) {
-            connection.send(
-                    queue.repeatClaim(message.number("job"), client, program).orElse("later"));
+        long number = message.number("job");
+        Admission.awaitStart(queue.messages::isReady);
+        // A shutdown frees GPUs by killing jobs, and would kill the next ones too.
+        if (!message.has("file") || SystemState.read() == SystemState.STOPPING) {
+            connection.send("later");
             return;
         }
         // If its supervisor was killed, the job still runs, and only the kernel has its result.
         RunningProcess supervisor = RunningProcess.find(message.number("supervisor"))
                 .filter(found -> found.uid() == client.uid())
                 .orElse(client);
-        String note =
-                message.has("changed") ? changed(job.get().stored.request().script()) : "";
-        connection.send(queue.claim(job.get(), client, supervisor, program, note)
-                .map(lines -> note.isEmpty() ? lines : "say Warning: " + note + "\n" + lines)
-                .orElse("later"));
-    }
-
-    static String changed(String script) {
-        return script + " was changed between the job's submission and its start. The job got the new version.";
+        queue.claim(
+                new QueueEvent.Claim(number, message.text("file"), client, supervisor, message.has("changed")),
+                RunQuestion.fileName(message.text("program")),
+                new LineChannel(connection.handOver()));
     }
 
     private void skip(QueueMessage message, RunningProcess client, LocalConnection connection)
             throws IOException, CommandException {
-        String reason = message.text("reason");
-        job(message, client).ifPresent(job -> {
-            switch (message.text("outcome")) {
-                case "later" -> queue.postpone(job, reason);
-                // It has run, but its record was lost, so its result is unknown.
-                case "started" -> queue.skip(job, JobState.FINISHED, Cause.EXIT, reason);
-                default -> queue.skip(job, JobState.FAILED, Cause.NOT_STARTED, reason);
-            }
-        });
+        QueueEvent.Skip.Verdict verdict =
+                switch (message.text("outcome")) {
+                    case "later" -> QueueEvent.Skip.Verdict.LATER;
+                    case "started" -> QueueEvent.Skip.Verdict.STARTED;
+                    case "discarded" -> QueueEvent.Skip.Verdict.DISCARDED;
+                    default -> QueueEvent.Skip.Verdict.FAILED;
+                };
+        // A runner of 0.03.1 takes the permission to wait for a sign of a boot.
+        String note = message.text("reason").replace(" after the reboot.", ".");
+        queue.thread.post(
+                new QueueEvent.Skip(message.number("job"), message.text("file"), client.uid(), verdict, note));
         connection.send("ok");
     }
 
@@ -104,11 +100,15 @@ record RunnerService(DetachedQueue queue, JobRecorder recorder) {
             if (code == 0) {
                 queue.pauses.onSuccess(job.get().number());
             }
+            recorder.settle();
             for (String advice : advice(job.get().findings())) {
                 connection.send(QueueProtocol.line("say " + advice));
             }
         }
-        connection.send("ok");
+        // Without a response, the supervisor keeps the exit code and reports it again.
+        if (recorder.store()) {
+            connection.send("ok");
+        }
     }
 
     /** The runner adds it to the log. */

@@ -7,18 +7,19 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.corelink.job.local.RunRequest;
+import org.corelink.job.queue.QueueClient;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.ProcessContext;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.LocalConnection;
-import org.jspecify.annotations.Nullable;
 
 /** The runners of this node, and how a submission gets one. Thread-safe. */
 @Impure
@@ -46,6 +47,9 @@ final class Runners {
 
     private final Map<Long, Failure> failures = new HashMap<>();
 
+    /** The users whose runners a thread is asking systemd for. */
+    private final Set<Long> restarting = ConcurrentHashMap.newKeySet();
+
     private record Context(long uid, String name) {}
 
     private record Failure(String reason, long untilNanos) {}
@@ -57,14 +61,13 @@ final class Runners {
         this.unit = unit;
     }
 
-    /** {@code process} is null for the one that systemd starts. */
-    synchronized Runner of(long uid, @Nullable RunningProcess process) {
+    synchronized Runner of(QueueClient client) {
         for (Runner runner : runners) {
-            if (runner.uid == uid && Objects.equals(runner.process, process)) {
+            if (runner.client.equals(client)) {
                 return runner;
             }
         }
-        runners.add(new Runner(uid, process));
+        runners.add(new Runner(client));
         return runners.getLast();
     }
 
@@ -72,10 +75,15 @@ final class Runners {
         return List.copyOf(runners);
     }
 
-    synchronized void connect(RunningProcess process, Runner.Connection connection) {
-        of(process.uid(), connection.name().equals(OF_SYSTEMD) ? null : process).connect(connection);
+    synchronized QueueClient connect(RunningProcess process, Runner.Connection connection) {
+        QueueClient client = QueueClient.runner(process.uid(), connection.name().equals(OF_SYSTEMD) ? null : process);
+        if (client.process() == null) {
+            failures.remove(client.uid());
+        }
+        of(client).connect(connection);
         starting.remove(new Context(process.uid(), connection.name()));
         notifyAll();
+        return client;
     }
 
     /** Tells it to exit, unless it was chosen or used a moment ago. */
@@ -140,6 +148,26 @@ final class Runners {
                 CommandException.UNAVAILABLE,
                 "The process that starts your jobs didn't connect to CoreLink, so nothing was started. Check"
                         + " your limit for processes (ulimit -u), and try again."));
+    }
+
+    /** Has systemd start a runner that queued jobs need. Doesn't block. */
+    void restart(long uid, String user) {
+        if (failure(uid).isEmpty() && restarting.add(uid)) {
+            Thread.ofPlatform().daemon().name("runner-start").start(() -> {
+                try {
+                    var _ = awaitUnit(uid, user);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                } finally {
+                    restarting.remove(uid);
+                }
+            });
+        }
+    }
+
+    /** Why systemd hasn't started this user's runner since it was last connected; empty if nothing has failed. */
+    synchronized String lastFailure(long uid) {
+        return Optional.ofNullable(failures.get(uid)).map(Failure::reason).orElse("");
     }
 
     /** Has systemd start the user's runner unless it is connected. Empty after a {@link #failure}. Blocks. */
@@ -215,7 +243,7 @@ final class Runners {
 
     private Optional<Runner> find(Context context) {
         Optional<Runner> found = runners.stream()
-                .filter(runner -> runner.uid == context.uid
+                .filter(runner -> runner.client.uid() == context.uid
                         && runner.poll()
                                 .filter(current -> current.name().equals(context.name))
                                 .isPresent())

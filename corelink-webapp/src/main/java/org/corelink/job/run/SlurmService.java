@@ -9,6 +9,7 @@ import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.job.local.RunRequest;
+import org.corelink.job.local.StoredRequest;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.node.AllocationWatch;
@@ -110,7 +111,7 @@ public record SlurmService(
             throw new CommandException(
                     CommandException.FAILED, "CoreLink can't confirm that this process belongs to the Slurm job.");
         }
-        String note = message.has("changed") ? RunnerService.changed(message.text("changed")) : "";
+        String note = message.has("changed") ? StoredRequest.changed(message.text("changed")) : "";
         JobCommand command = new JobCommand(
                 asked.command().line(),
                 asked.command().directory(),

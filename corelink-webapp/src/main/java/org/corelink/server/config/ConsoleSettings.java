@@ -99,6 +99,15 @@ public record ConsoleSettings(
         QueueOrder queueOrder,
 
         @ConsoleOption(
+                name = "--keep-awake",
+                value = "CHOICE",
+                standard = "yes",
+                description =
+                        "Keep this node from suspending while a job of corelink run is running: yes or no (default:"
+                                + " ${DEFAULT-VALUE}).")
+        boolean keepAwake,
+
+        @ConsoleOption(
                 name = "--history-size",
                 value = "SIZE",
                 standard = "1GB",

@@ -35,7 +35,11 @@ public final class LogLevels {
                 .collect(Collectors.toUnmodifiableMap(
                         name -> ROOT + name,
                         name -> Stream.of(moved.getString(name).split(" ", -1))
-                                .map(former -> ROOT + former + name.substring(name.lastIndexOf('.')))
+                                .map(former -> ROOT
+                                        + former
+                                        + (former.equals(former.toLowerCase(Locale.ROOT))
+                                                ? name.substring(name.lastIndexOf('.'))
+                                                : ""))
                                 .toList()));
     }
 

@@ -95,6 +95,11 @@ final class LogindBus implements SuspendWatch.Logind {
 
     @Override
     public void delaySleep() throws IOException {
+        inhibitSleep("Tells the other nodes that this node is going to sleep", "delay");
+    }
+
+    /** Takes a lock, which lasts until {@link #allowSleep} or the end of this process. */
+    void inhibitSleep(String reason, String mode) throws IOException {
         allowSleep();
         check(
                 "sd_bus_call_method",
@@ -108,8 +113,8 @@ final class LogindBus implements SuspendWatch.Logind {
                 "ssss",
                 "sleep",
                 "CoreLink",
-                "Tells the other nodes that this node is going to sleep",
-                "delay");
+                reason,
+                mode);
         lock = out.get(ADDRESS, 0);
     }
 

@@ -77,10 +77,20 @@ public final class ClientSteps {
     /**
      * Submits a job of this node again from its file, and prints the new ID.
      *
+     * @param isOnce whether it is skipped if it has a rerun by then
      * @param node as for {@code run --node}; empty for this one
      */
-    public ClientSteps rerun(long number, String id, String file, boolean isQueued, String node, boolean isJson) {
-        return add("rerun", Stream.of(number, id, file, isQueued ? "queued" : "over", node, isJson ? "json" : "text"));
+    public ClientSteps rerun(
+            long number, String id, String file, boolean isQueued, boolean isOnce, String node, boolean isJson) {
+        return add(
+                "rerun",
+                Stream.of(
+                        number,
+                        id,
+                        file,
+                        isQueued ? "queued" : isOnce ? "once" : "over",
+                        node,
+                        isJson ? "json" : "text"));
     }
 
     /** Has Slurm cancel jobs. If it refuses, the command exits. */

@@ -19,6 +19,12 @@ import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobSummary;
+import org.corelink.job.queue.GpuRequest;
+import org.corelink.job.queue.QueueClient;
+import org.corelink.job.queue.QueueEffect;
+import org.corelink.job.queue.QueueEffect.Outcome;
+import org.corelink.job.queue.QueueEffect.Reply;
+import org.corelink.job.queue.QueueEvent;
 import org.corelink.node.gpu.ThrottleReason;
 import org.corelink.node.launcher.Launcher;
 import org.corelink.node.linux.RunningProcess;
@@ -138,7 +144,7 @@ class JobRecorderTest {
         pass(5);
         assertThat(job().isQueued()).isTrue();
 
-        node.recorder.onDisconnected(request.process());
+        node.leave(request.process().pid());
         node.exit(100, 2);
         pass(1);
 
@@ -302,31 +308,37 @@ class JobRecorderTest {
         assertThat(outcome()).isEqualTo("finished: unknown");
     }
 
-    private long store(@Nullable RunningProcess runner) throws InterruptedException {
-        StoredJobs stored = node.recorder.stored();
-        long number = stored.nextNumber();
-        assertThat(stored.add(new StoredJob(
-                        number,
-                        JobLabels.of(JobLabels.Starter.DETACHED, "anna", "train.py", "", 1)
-                                .with(new JobLabels.Stored("h100", runner == null, "", "")),
-                        new JobRecord.JobCommand(
-                                "python", "/home/anna", "/home/anna/a  log", "/home/anna/" + number + ".job", "", ""),
-                        new StoredRequest(
-                                1_000, runner, "h100", new PeriodEnd.After(Duration.ofHours(2)), "/train.py", "1 2"),
-                        Duration.ofSeconds(TestNode.UPTIME))))
-                .isTrue();
-        return number;
+    private Reply store(@Nullable RunningProcess runner, String file) {
+        PeriodEnd end = new PeriodEnd.After(Duration.ofHours(2));
+        node.effects.clear();
+        node.apply(new QueueEvent.Submit(
+                0,
+                new GpuRequest(
+                        QueueClient.runner(1_000, runner),
+                        "anna",
+                        "train.py",
+                        1,
+                        _ -> false,
+                        end,
+                        Duration.ofSeconds(TestNode.UPTIME),
+                        null),
+                JobLabels.of(JobLabels.Starter.DETACHED, "anna", "train.py", "", 1)
+                        .with(new JobLabels.Stored("h100", runner == null, "", "")),
+                new JobRecord.JobCommand("python", "/home/anna", "/home/anna/a  log").withFile(file),
+                new StoredRequest(1_000, runner, "h100", end, "/train.py", "1 2", "", 0),
+                true,
+                null));
+        return (Reply) node.effects.getLast();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void onlyQueuedJobsOfSystemdsRunnerSurviveABoot(boolean isShutdown) throws InterruptedException {
-        long started = store(null);
-        long bound = store(node.process(50));
-        store(null);
-        store(null);
-        node.recorder.stored().start(started, node.process(100), node.process(99), List.of(0), "");
-        List<StoredJob> before = node.recorder.stored().queued().subList(1, 3);
+    void onlyQueuedJobsOfSystemdsRunnerSurviveABoot(boolean isShutdown) {
+        run(100);
+        store(node.process(50), "/2.job");
+        store(null, "/3.job");
+        store(null, "/4.job");
+        List<GpuRequest> before = node.queue.snapshot().line().get().subList(1, 3);
         if (isShutdown) {
             node.isShuttingDown = true;
             node.stopServer();
@@ -335,16 +347,16 @@ class JobRecorderTest {
         for (int second : List.of(600, 1_200)) {
             node.boot(second, isShutdown ? PreviousBoot.End.SHUTDOWN : PreviousBoot.End.POWER);
             pass(2);
-            assertThat(node.recorder.stored().queued())
+            assertThat(node.queue.snapshot().line().get())
                     .allMatch(job -> job.since().isNegative())
-                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("since")
+                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("since", "choice")
                     .containsExactlyElementsOf(before);
         }
         assertThat(node.recorder
                         .records()
                         .select(job -> job.result() != null && job.result().isLost()))
                 .extracting(JobRecord::number)
-                .containsExactlyInAnyOrder(started, bound);
+                .containsExactlyInAnyOrder(1L, 2L);
     }
 
     @Test
@@ -352,15 +364,7 @@ class JobRecorderTest {
         Path records = node.data.resolve("job-records");
         Files.move(records, records.resolveSibling("away"));
         Files.createFile(records);
-        StoredJobs stored = node.recorder.stored();
-
-        assertThat(stored.add(new StoredJob(
-                        stored.nextNumber(),
-                        JobLabels.of(JobLabels.Starter.DETACHED, "anna", "train.py", "", 1),
-                        new JobRecord.JobCommand("", "", ""),
-                        new StoredRequest(1_000, null, "", null, "", ""),
-                        Duration.ZERO)))
-                .isFalse();
+        assertThat(store(null, "/1.job").outcome()).isEqualTo(Outcome.NOT_STORED);
     }
 
     @Test
@@ -376,9 +380,9 @@ class JobRecorderTest {
         node.startServer();
 
         assertThat(job().isQueued()).isFalse();
-        assertThat(node.recorder.heldRuns())
+        assertThat(node.queue.snapshot().leases())
                 .singleElement()
-                .extracting(HeldRun::gpus)
+                .extracting(lease -> lease.reservation().gpus())
                 .isEqualTo(List.of(0));
     }
 
@@ -632,6 +636,7 @@ class JobRecorderTest {
         assertThat(job().isOver()).isFalse();
 
         node.recorder.onReport(wrapper, 3, uptime(300), LogEnd.NONE);
+        assertThat(node.recorder.store()).isTrue();
         node.startServer();
         pass(1);
 
@@ -663,21 +668,22 @@ class JobRecorderTest {
     @Test
     void cancellationIsStoredForACommandThatHasNotReconnected() {
         RunRequest request = node.queue(100, "train.py");
-        node.recorder.onKill(request.process());
-        node.recorder.store();
+        node.apply(new QueueEvent.Cancel(0, List.of(1L)));
         node.startServer();
 
-        assertThat(node.recorder.isKilled(request.process())).isTrue();
-        assertThat(node.recorder.queued()).isEmpty();
+        node.effects.clear();
+        node.queue(100, "train.py");
+        assertThat(node.effects).contains(new QueueEffect.Dismiss(request.process()));
+        assertThat(node.queue.snapshot().line().get()).isEmpty();
     }
 
     @Test
     void shutdownLosesQueuedJobsButDoesNotRelabelCancelledOnes() {
         RunRequest lost = node.queue(100, "lost.py");
         RunRequest cancelled = node.queue(101, "cancelled.py");
-        node.recorder.onKill(cancelled.process());
-        node.recorder.onRefused(cancelled.process());
-        node.recorder.onDisconnected(lost.process());
+        node.apply(new QueueEvent.Cancel(0, List.of(2L)));
+        node.leave(cancelled.process().pid());
+        node.leave(lost.process().pid());
         node.exit(100, 15);
         pass(1);
         node.isShuttingDown = true;

@@ -23,10 +23,20 @@ import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.Payload;
 import org.corelink.job.Exit;
+import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
+import org.corelink.job.QueueOrder;
 import org.corelink.job.WorkerActivity;
 import org.corelink.job.cluster.JobExchange;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.queue.FormerQueue;
+import org.corelink.job.queue.GpuRequest;
+import org.corelink.job.queue.Moment;
+import org.corelink.job.queue.NodeQueue;
+import org.corelink.job.queue.QueueClient;
+import org.corelink.job.queue.QueueClient.Presence;
+import org.corelink.job.queue.QueueEffect;
+import org.corelink.job.queue.QueueEvent;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeState;
 import org.corelink.node.gpu.Gpu;
@@ -44,6 +54,7 @@ import org.corelink.node.machine.PreviousBoot;
 import org.corelink.node.owner.ProcessContainer;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
+import org.corelink.node.reservation.Reservations;
 import org.corelink.node.slurm.SlurmStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -68,6 +79,11 @@ final class TestNode implements JobHost {
     private final Map<Long, OptionalInt> statuses = new HashMap<>();
 
     private final Map<Long, RunningProcess> started = new HashMap<>();
+
+    final List<Long> finished = new ArrayList<>();
+    final List<QueueEffect> effects = new ArrayList<>();
+    /** The test decides which job starts where. */
+    NodeQueue queue;
 
     JobRecorder recorder;
     JobTracker tracker;
@@ -115,8 +131,15 @@ final class TestNode implements JobHost {
 
     /** Without {@link #stopServer} before, this is a start after {@code kill -9}. */
     void startServer() {
-        recorder = new JobRecorder(data, this, () -> new Tick(now(), Duration.ofSeconds(uptime())));
-        recorder.useLeases(() -> leases);
+        recorder =
+                new JobRecorder(new JournalDirectory(data), this, () -> new Tick(now(), Duration.ofSeconds(uptime())));
+        recorder.useQueue(() -> leases, number -> {
+            finished.add(number);
+            queue.on(new QueueEvent.Finished(number), moment());
+        });
+        queue = new NodeQueue(QueueOrder.FAIR, boot(), recorder.numbers(), recorder.records()::find);
+        finish(queue.resume(
+                new FormerQueue(recorder.takeRunJobs(), List.of(), recorder.records(), _ -> _ -> false), moment()));
         tracker = new JobTracker();
         tracker.replicas().useOwn(id, name, recorder.records());
         exchange = new JobExchange(++servers, Optional.of(recorder.records()), tracker.replicas(), network);
@@ -160,7 +183,22 @@ final class TestNode implements JobHost {
                 Duration.ofSeconds(uptime()),
                 new JobRecord.JobCommand("python " + job + " --token secret", "/home/anna", ""),
                 wrapper);
-        recorder.onQueued(request);
+        apply(new QueueEvent.Submit(
+                0,
+                new GpuRequest(
+                        QueueClient.command(request.process()),
+                        "anna",
+                        job,
+                        1,
+                        _ -> false,
+                        null,
+                        request.since(),
+                        wrapper),
+                JobLabels.of(wrapper == null ? JobLabels.Starter.RUN : JobLabels.Starter.DETACHED, "anna", job, "", 1),
+                request.command(),
+                null,
+                true,
+                null));
         return request;
     }
 
@@ -170,8 +208,63 @@ final class TestNode implements JobHost {
         evidence = Launcher.Evidence.CORELINK_RUN;
         run = launcher + "." + request.process().start();
         leases.put(run, request.process());
-        recorder.onStarted(request, List.of(gpu));
-        recorder.onDisconnected(request.process());
+        // The test's leases decide which GPUs are taken.
+        queue.snapshot().leases().stream()
+                .filter(lease -> lease.reservation().gpus().contains(gpu))
+                .forEach(lease -> apply(new QueueEvent.Finished(numberOf(lease.process()))));
+        apply(new QueueEvent.Sample(
+                List.of(QueueSimulation.gpu(gpu)), Duration.ofDays(999), new Reservations(List.of()), null, true));
+        apply(new QueueEvent.Submit(
+                0,
+                new GpuRequest(
+                        QueueClient.command(request.process()),
+                        "anna",
+                        request.name(),
+                        1,
+                        _ -> true,
+                        null,
+                        request.since(),
+                        request.wrapper()),
+                JobLabels.of(JobLabels.Starter.RUN, "anna", request.name(), "", 1),
+                request.command(),
+                null,
+                true,
+                null));
+        apply(new QueueEvent.Claim(numberOf(request.process()), "", request.process(), request.wrapper(), false));
+    }
+
+    private long numberOf(RunningProcess process) {
+        return recorder.runProcesses().entrySet().stream()
+                .filter(each -> each.getValue().equals(process))
+                .findFirst()
+                .orElseThrow()
+                .getKey();
+    }
+
+    private Moment moment() {
+        return new Moment(now(), Duration.ofSeconds(uptime()));
+    }
+
+    void apply(QueueEvent event) {
+        finish(queue.on(event, moment()));
+    }
+
+    /** The command of a queued job has exited. */
+    void leave(long pid) {
+        apply(new QueueEvent.Contact(QueueClient.command(process(pid)), Presence.GONE, ""));
+    }
+
+    private void finish(NodeQueue.Step step) {
+        recorder.append(step.entries());
+        effects.addAll(step.effects());
+        for (QueueEffect effect : step.effects()) {
+            if (effect instanceof QueueEffect.Publish(JournalEntry entry)) {
+                recorder.publish(entry);
+            }
+        }
+        if (!step.entries().isEmpty()) {
+            apply(new QueueEvent.Written(step.number(), recorder.write()));
+        }
     }
 
     void start(int gpu, long pid) {

@@ -74,7 +74,7 @@ class TrueResultsTest {
         pass(1);
 
         assertThat(outcome()).isEqualTo(expected);
-        assertThat(node.recorder.outlivedRuns()).containsExactly(node.run);
+        assertThat(node.finished).containsExactly(1L);
         assertThat(node.records().getFirst().command())
                 .extracting(JobRecord.JobCommand::note)
                 .isEqualTo("It has left tensorboard (PID 102) running.");
@@ -112,7 +112,7 @@ class TrueResultsTest {
 
         assertThat(outcome()).isEqualTo("finished exit code 0");
         assertThat(job(1).duration()).isLessThan(Duration.ofSeconds(35));
-        assertThat(node.recorder.outlivedRuns()).containsExactly(node.run);
+        assertThat(node.finished).containsExactly(1L);
     }
 
     @ParameterizedTest
@@ -173,7 +173,9 @@ class TrueResultsTest {
                 .containsExactly("anna's seeds.sh is using GPU 1, which it wasn't given");
         node.stopServer();
         node.startServer();
-        assertThat(node.recorder.heldRuns()).map(HeldRun::gpus).containsExactlyInAnyOrder(List.of(1), List.of(2));
+        assertThat(node.queue.snapshot().leases())
+                .map(lease -> lease.reservation().gpus())
+                .containsExactlyInAnyOrder(List.of(1), List.of(2));
     }
 
     @Test
@@ -182,6 +184,7 @@ class TrueResultsTest {
         node.stopServer();
         node.exit(200, 0);
         node.startServer();
+        node.leave(200);
         pass(1);
         assertThat(job(2).isResultUnknown()).isTrue();
     }

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.corelink.job.QueueOrder;
 import org.corelink.job.reservation.TypedRequest;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
@@ -36,7 +37,7 @@ class ReservationBookTest {
     private List<Reservation> jobs = List.of();
 
     private ReservationBook open() {
-        return new ReservationBook(data, () -> new Moment(now, Duration.between(Instant.EPOCH, now)), () -> jobs, null);
+        return new ReservationBook(data, () -> new Moment(now, Duration.between(Instant.EPOCH, now)), () -> jobs);
     }
 
     private ReservationBook openWithAReservation() {
@@ -92,19 +93,16 @@ class ReservationBookTest {
         assertThat(book.current()).isEqualTo(before.current()).hasSize(1);
     }
 
-    /** The second job of Slurm is found after a program got the last GPU, but before the program starts. */
     @Test
     void aProgramGetsNoGpuOfANewJob() {
         ReservationBook book = open();
         book.onGpus(List.of(gpu(0, null), gpu(1, null)), Duration.ZERO);
         GpuRequest request = requestForOneGpu();
-        book.add(request);
         assertThat(gpus(book, request)).containsExactly(0);
         jobs = List.of(job(0));
         assertThat(gpus(book, request)).containsExactly(1);
         jobs = List.of(job(0), job(1));
         assertThat(gpus(book, request)).isEmpty();
-        assertThat(book.line()).containsExactly(request);
     }
 
     /** An admin has raised the time limit, which the job's environment does not show. */
@@ -125,7 +123,6 @@ class ReservationBookTest {
         ReservationBook book = openWithAReservation();
         book.onGpus(List.of(gpu(0, null).with(Availability.of(Reason.RESERVED, Reason.NO_DATA))), Duration.ZERO);
         GpuRequest request = requestForOneGpu();
-        book.add(request);
         assertThat(gpus(book, request)).isEmpty();
         book.onGpus(List.of(gpu(0, null).with(Availability.of(Reason.RESERVED, Reason.RECENT_USE))), Duration.ZERO);
         book.look();
@@ -134,38 +131,31 @@ class ReservationBookTest {
 
     /** On a busy node, a reading that began just before the end arrives late first, and then at once with the next state. */
     @Test
-    void aReturnedGpuStaysFreeWhenItsReadingArrivesAgain() {
+    void aReadingThatArrivesAgainDoesNotBecomeOlder() {
         ReservationBook book = open();
-        List<Gpu> gpus = List.of(gpu(0, null));
-        book.onGpus(gpus, Duration.ZERO);
-        GpuRequest request = requestForOneGpu();
-        book.add(request);
-        book.add(request);
-        book.remove(request.ticket());
-        assertThat(book.isOutdated()).as("asked again, so returned").isTrue();
+        book.onGpus(List.of(gpu(0, null)), Duration.ofMillis(100));
+        Duration read = book.sample(now, true).read();
         pass(Duration.ofMillis(500));
-        book.onGpus(gpus, Duration.ofMillis(100));
-        assertThat(book.isOutdated()).isFalse();
-        pass(Duration.ofMillis(500));
-        book.onGpus(gpus, Duration.ofMillis(1_100));
-        book.add(request);
-        assertThat(gpus(book, request)).containsExactly(0);
+        book.onGpus(List.of(gpu(0, null)), Duration.ofMillis(1_100));
+        assertThat(book.sample(now, true).read()).isEqualTo(read);
     }
 
     private static GpuRequest requestForOneGpu() {
         RunningProcess process =
                 RunningProcess.find(ProcessHandle.current().pid()).orElseThrow();
-        return new GpuRequest(new Ticket.Command(process), "anna", "train.py", 1, _ -> true, null, Duration.ZERO, null);
+        return new GpuRequest(
+                QueueClient.command(process), "anna", "train.py", 1, _ -> true, null, Duration.ZERO, null);
     }
 
     private static Reservation job(int gpu) {
         return new Reservation(List.of(gpu), "ben", null, "job " + gpu, null, true);
     }
 
-    private static List<Integer> gpus(ReservationBook book, GpuRequest request) {
-        return book.lease(request, ((Ticket.Command) request.ticket()).process())
-                .map(lease -> lease.reservation().gpus())
-                .orElse(List.of());
+    private List<Integer> gpus(ReservationBook book, GpuRequest request) {
+        TestQueue queue = new TestQueue(QueueOrder.FAIR, () -> new Moment(now, Duration.ZERO));
+        queue.on(book.sample(now, true));
+        queue.add(request, true);
+        return queue.gpus(request);
     }
 
     @Test

@@ -10,9 +10,9 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.queue.GpuRequest;
+import org.corelink.job.queue.QueueClient;
 import org.corelink.job.queue.QueueReading;
 import org.corelink.job.queue.QueueReading.Group;
-import org.corelink.job.queue.Ticket;
 import org.corelink.job.reservation.NodeBookings.Queued;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
@@ -31,7 +31,7 @@ class NodeBookingsTest {
                 QueueReading.of(
                                 commands.stream()
                                         .map(each -> new GpuRequest(
-                                                new Ticket.Command(new RunningProcess(1, 1, 1)),
+                                                QueueClient.command(new RunningProcess(1, 1, 1)),
                                                 each.user(),
                                                 each.program(),
                                                 each.gpus(),

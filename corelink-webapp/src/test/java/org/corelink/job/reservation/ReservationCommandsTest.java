@@ -19,6 +19,8 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.Mode;
+import org.corelink.job.QueueOrder;
+import org.corelink.job.queue.QueueReading;
 import org.corelink.node.AllocationWatch;
 import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.ClientTerminal;
@@ -69,7 +71,11 @@ class ReservationCommandsTest {
 
     private ClusterView view() {
         NodeView published = Views.telling(
-                self, self.state().host().with(service.reading()).with(PlanReading.SECTION, service.plans()));
+                self,
+                self.state()
+                        .host()
+                        .with(service.reading())
+                        .with(PlanReading.SECTION, service.plans(QueueReading.of(List.of(), QueueOrder.FAIR))));
         return Views.view(
                 1, Views.self(published), free("ws8", 0, 0, 0, 0), Views.with(free("ws9", 0), MemberState.DOWN, ""));
     }
@@ -171,7 +177,8 @@ class ReservationCommandsTest {
             assertThat(run("anna", choice).output()).startsWith("Released GPUs 0, 1 on ws7");
         }
         assertThat(service.reading().reservations()).isEmpty();
-        assertThat(service.plans().plans()).isEmpty();
+        assertThat(service.plans(QueueReading.of(List.of(), QueueOrder.FAIR)).plans())
+                .isEmpty();
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LogLevelsTest {
-    private static final String RUN_QUEUE = "org.corelink.job.run.RunQueue";
+    private static final String RUN_QUEUE = "org.corelink.job.run.QueueThread";
     private static final String FORMER_PACKAGE = "org.corelink.feature.reservation";
 
     private final LogLevels levels = new LogLevels();
@@ -45,6 +45,7 @@ class LogLevelsTest {
                 FORMER_PACKAGE,
                 "org.corelink.feature",
                 "org.corelink.job",
+                "org.corelink.job.run.RunQueue",
                 RUN_QUEUE
             })
     void formerAndPresentNamesSetAMovedLogger(String name) {

@@ -1,0 +1,48 @@
+package org.corelink.job;
+
+import java.time.Instant;
+import org.corelink.shared.PrintableText;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Why a job is queued, according to its node's queue. Other nodes get it too, so it has no paths.
+ *
+ * @param user whose reservation it waits for; empty for other kinds
+ * @param until the end of that reservation; null for other kinds
+ */
+public record WaitReason(Kind kind, String user, @Nullable Instant until) {
+    /** The names are part of the API and of the records that nodes exchange. */
+    public enum Kind {
+        JOBS("Waiting for other jobs to finish."),
+        RESERVATION("Waiting for %s's reservation to end."),
+        SEARCH("Waiting for GPUs that match its search."),
+        UNAVAILABLE("Waiting for GPUs that are missing, faulty or used by a desktop."),
+        MAINTENANCE("Waiting for maintenance to end."),
+        REBOOT("The node will reboot first, once its running jobs finish."),
+        PAUSE("Waiting for a paused GPU."),
+        STORAGE("Waiting for CoreLink's data directory, which is full, read-only or not responding."),
+        FILES("Waiting for its directory, its program or room for its log."),
+        CLIENT("Its runner or command is suspended or not responding."),
+        /** From a newer release. */
+        OTHER("Waiting. Its node has the reason.");
+
+        private final String text;
+
+        Kind(String text) {
+            this.text = text;
+        }
+    }
+
+    public WaitReason {
+        user = PrintableText.clean(user, JobLabels.MAX_NAME);
+    }
+
+    public static WaitReason of(Kind kind) {
+        return new WaitReason(kind, "", null);
+    }
+
+    /** Only for those who may see other users. */
+    public String describe() {
+        return kind.text.formatted(user);
+    }
+}

@@ -1,0 +1,81 @@
+package org.corelink.job.queue;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import org.corelink.job.local.JournalEntry;
+import org.jspecify.annotations.Nullable;
+
+/** Holds back whatever must not happen before the journal has the entries so far. They are released in order. */
+final class Confirmations {
+    /** A write that takes longer counts as failed, although it can still succeed. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private final Deque<Pending> pending = new ArrayDeque<>();
+    private final List<JournalEntry> entries = new ArrayList<>();
+    private long lastStep;
+    private long storedStep;
+    private boolean isFailing;
+
+    /** Without {@code onFailure}, it waits as long as it takes. */
+    private record Pending(
+            long step,
+            Duration deadline,
+            Runnable onStored,
+            @Nullable Runnable onFailure) {}
+
+    void write(QueueJob job, JournalEntry entry, Runnable onStored, Moment now) {
+        job.isJournaled = true;
+        lastStep += entries.isEmpty() ? 1 : 0;
+        entries.add(entry);
+        await(onStored, null, now);
+    }
+
+    /** Runs one of the two. */
+    void await(Runnable onStored, @Nullable Runnable onFailure, Moment now) {
+        if (storedStep == lastStep) {
+            onStored.run();
+        } else if (isFailing && onFailure != null) {
+            onFailure.run();
+        } else {
+            pending.add(new Pending(lastStep, now.after(TIMEOUT), onStored, onFailure));
+        }
+    }
+
+    void onStored(long step) {
+        storedStep = Math.max(storedStep, step);
+        isFailing = false;
+        while (!pending.isEmpty() && pending.getFirst().step <= storedStep) {
+            pending.removeFirst().onStored.run();
+        }
+    }
+
+    void onFailure() {
+        isFailing = storedStep < lastStep;
+        List<Runnable> failures = pending.stream()
+                .map(Pending::onFailure)
+                .filter(Objects::nonNull)
+                .toList();
+        pending.removeIf(each -> each.onFailure != null);
+        failures.forEach(Runnable::run);
+    }
+
+    void tick(Moment now) {
+        if (!pending.isEmpty() && now.hasReached(pending.getFirst().deadline)) {
+            onFailure();
+        }
+    }
+
+    boolean isFailing() {
+        return isFailing;
+    }
+
+    NodeQueue.Step finishStep(List<QueueEffect> effects) {
+        NodeQueue.Step step = new NodeQueue.Step(lastStep, List.copyOf(entries), List.copyOf(effects));
+        entries.clear();
+        return step;
+    }
+}

@@ -1,0 +1,253 @@
+package org.corelink.job.queue;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.corelink.job.QueueOrder;
+import org.corelink.job.WaitReason;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.CudaObstacle;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.reservation.Reservation;
+
+/** Decides which queued jobs get which GPUs, and why the others wait. It changes no job. */
+final class GpuScheduler {
+    /** For so long, smaller requests can pass one that waits. */
+    private static final Duration PASSED = Duration.ofMinutes(10);
+
+    /** For so long, a GPU counts as busy after its last use. If a job has returned it, its newest sample decides. */
+    private static final Duration RETURNED = Duration.ofSeconds(90);
+
+    private final QueueOrder order;
+    private final StuckAfterJob stuck = new StuckAfterJob();
+    /** When jobs have returned GPUs, by index. */
+    private final Map<Integer, Duration> returned = new HashMap<>();
+    /** Free GPUs are being kept for these. They stay in front, or users with fewer GPUs would keep taking those. */
+    private final Set<QueueJob> collecting = new LinkedHashSet<>();
+
+    private final SequencedSet<String> served = new LinkedHashSet<>();
+    private QueueEvent.Sample sample = QueueEvent.Sample.NONE;
+    /** Whole GPUs and MIG instances. */
+    private List<Gpu> parts = List.of();
+
+    GpuScheduler(QueueOrder order) {
+        this.order = order;
+    }
+
+    QueueEvent.Sample sample() {
+        return sample;
+    }
+
+    void onSample(QueueEvent.Sample next, List<Lease> held, Moment now) {
+        sample = next;
+        parts = next.gpus().stream().flatMap(gpu -> gpu.parts().stream()).toList();
+        returned.values().removeIf(time -> now.hasReached(time.plus(RETURNED)));
+        stuck.update(
+                next.gpus(),
+                gpu -> returned.containsKey(gpu)
+                        || held.stream()
+                                .anyMatch(lease -> lease.reservation().gpus().contains(gpu)));
+    }
+
+    void onStart(String user) {
+        served.addLast(user);
+    }
+
+    void onReturn(Lease lease, Moment now) {
+        lease.reservation().gpus().forEach(gpu -> returned.put(gpu, now.uptime()));
+    }
+
+    /** Whether a GPU was returned after the sample, so that its state is still unknown. */
+    boolean isOutdated() {
+        return returned.keySet().stream().anyMatch(this::isOutdated);
+    }
+
+    private boolean isOutdated(int gpu) {
+        Duration end = returned.get(gpu);
+        return end != null && end.compareTo(sample.read()) >= 0;
+    }
+
+    /** The order as it is now. Sorting is left to the reader, because most versions are never read. */
+    Supplier<List<GpuRequest>> line(List<QueueJob> queued, List<Lease> held) {
+        Turns turns = turns(held);
+        List<GpuRequest> first = collecting.stream()
+                .filter(job -> job.phase instanceof Phase.Waiting)
+                .map(job -> job.request)
+                .toList();
+        List<GpuRequest> rest = new ArrayList<>(queued.size());
+        notCollecting(queued).forEach(job -> rest.add(job.request));
+        return () -> turns.sort(first, rest, request -> request);
+    }
+
+    private List<QueueJob> notCollecting(List<QueueJob> queued) {
+        return collecting.isEmpty()
+                ? queued
+                : queued.stream().filter(job -> !collecting.contains(job)).toList();
+    }
+
+    /** A user holds the GPUs of {@code corelink run}, and others on which they have a job. */
+    private Turns turns(List<Lease> held) {
+        Map<String, Integer> counts = new HashMap<>();
+        for (Gpu gpu : parts) {
+            Set<String> users = new HashSet<>();
+            held.stream()
+                    .filter(lease -> lease.has(gpu))
+                    .forEach(lease -> users.add(lease.reservation().user()));
+            // The sample can still list the processes of a job that has just returned the GPU.
+            if (!returned.containsKey(gpu.index())) {
+                gpu.reading()
+                        .jobs()
+                        .map(process -> process.owner().user())
+                        .filter(Objects::nonNull)
+                        .forEach(users::add);
+            }
+            users.forEach(user -> counts.merge(user, 1, Integer::sum));
+        }
+        return new Turns(order, counts, List.copyOf(served));
+    }
+
+    private List<Gpu> unheld(List<Lease> held) {
+        List<Gpu> left = new ArrayList<>(parts);
+        left.removeIf(gpu -> isOutdated(gpu.index()));
+        held.forEach(lease -> left.removeIf(lease::has));
+        return left;
+    }
+
+    /**
+     * The GPUs of the jobs whose turn it is, in order.
+     *
+     * @param isReady any other job keeps its position, but blocks nobody
+     * @param isAbsent whether its command has yet to reconnect, and to say which GPUs it can use
+     */
+    Map<QueueJob, List<Gpu>> assign(
+            List<QueueJob> queued,
+            List<Lease> held,
+            Predicate<QueueJob> isReady,
+            Predicate<QueueJob> isAbsent,
+            Moment now) {
+        collecting.removeIf(job -> !(job.phase instanceof Phase.Queued));
+        List<Gpu> left = unheld(held);
+        Map<QueueJob, List<Gpu>> given = new LinkedHashMap<>();
+        if (!sample.isOpen() || left.isEmpty()) {
+            return given;
+        }
+        Set<List<Object>> unsatisfied = new HashSet<>();
+        for (QueueJob job : turns(held).sort(collecting, notCollecting(queued), each -> each.request)) {
+            if (left.isEmpty()) {
+                break;
+            }
+            if (isReady.test(job)
+                    && !job.request.isAfter(sample.reboot())
+                    && !unsatisfied.contains(kind(job.request))) {
+                take(job, left, isAbsent.test(job), now)
+                        .ifPresentOrElse(gpus -> given.put(job, gpus), () -> unsatisfied.add(kind(job.request)));
+            }
+        }
+        return given;
+    }
+
+    /** Equal for requests that can use the same GPUs, of which a sweep has thousands. */
+    static List<Object> kind(GpuRequest request) {
+        return List.of(request.user(), request.count(), request.choice());
+    }
+
+    /** Removes what the job gets or keeps from {@code left}. Empty if that isn't enough. */
+    private Optional<List<Gpu>> take(QueueJob job, List<Gpu> left, boolean isAbsent, Moment now) {
+        GpuRequest request = job.request;
+        List<Gpu> suitable =
+                suitable(left.stream().filter(gpu -> isUsable(gpu, request)).toList(), request.choice()::accepts);
+        if (isAbsent || suitable.isEmpty()) {
+            left.removeAll(suitable);
+            return Optional.empty();
+        }
+        // The user's reserved GPUs come first, so that the others stay free.
+        Optional<List<Gpu>> chosen = new GpuSelection(
+                        sample.gpus(), gpu -> !sample.reserved().on(gpu.index()).isEmpty(), request.choice()::severity)
+                .pick(suitable, request.count());
+        if (chosen.isPresent()) {
+            chosen.get().forEach(gpu -> left.removeAll(gpu.parts()));
+        } else if (now.hasReached(request.since().plus(PASSED))) {
+            left.removeAll(suitable);
+            if (order == QueueOrder.FAIR) {
+                collecting.add(job);
+            }
+        }
+        return chosen;
+    }
+
+    /** A divided GPU is only given as a whole if none of the node's parts can match. */
+    private List<Gpu> suitable(List<Gpu> usable, Predicate<Gpu> accepts) {
+        Stream<Gpu> all = parts.stream().noneMatch(accepts)
+                ? sample.gpus().stream().filter(gpu -> !gpu.parts().isEmpty() && usable.containsAll(gpu.parts()))
+                : usable.stream();
+        return all.filter(accepts).toList();
+    }
+
+    /**
+     * Whether the GPU is free for this request. That differs from "free" in two ways: a user may take their own reserved GPUs, and nobody
+     * waits for a quiet minute if the last use was the user's own or that of a job that has returned the GPU.
+     */
+    private boolean isUsable(Gpu gpu, GpuRequest request) {
+        List<Reservation> reserved = sample.reserved().on(gpu.index());
+        if (reserved.stream().anyMatch(each -> each.job() || !each.user().equals(request.user()))) {
+            return false;
+        }
+        Availability availability = availability(gpu, request);
+        return (reserved.isEmpty() && !returned.containsKey(gpu.index())
+                        ? availability
+                        : availability.without(Reason.RECENT_USE))
+                .isFree();
+    }
+
+    /** The sample's reservations are newer than the published ones. */
+    private Availability availability(Gpu gpu, GpuRequest request) {
+        return stuck.correct(gpu, request.choice().availability(gpu)).withoutReservations();
+    }
+
+    /** What would keep the request waiting even if all other jobs were over, or else why it leaves free GPUs unused. */
+    WaitReason explain(GpuRequest request, List<Lease> held) {
+        GpuChoice choice = request.choice();
+        if (parts.stream().anyMatch(gpu -> choice.availability(gpu).has(Reason.MAINTENANCE))) {
+            return WaitReason.of(WaitReason.Kind.MAINTENANCE);
+        }
+        List<Gpu> matching = suitable(parts, choice::couldAccept);
+        if (matching.stream().anyMatch(choice::isPaused)) {
+            return WaitReason.of(WaitReason.Kind.PAUSE);
+        }
+        List<Gpu> working = matching.stream()
+                .filter(gpu -> CudaObstacle.of(gpu).isEmpty()
+                        && Stream.of(Reason.FAULT, Reason.NO_DATA, Reason.DESKTOP)
+                                .noneMatch(availability(gpu, request)::has))
+                .toList();
+        int spare = working.size() - request.count();
+        if (spare < 0) {
+            return WaitReason.of(WaitReason.Kind.UNAVAILABLE);
+        }
+        List<Gpu> free =
+                unheld(held).stream().filter(gpu -> isUsable(gpu, request)).toList();
+        boolean isPicky = free.size() >= request.count()
+                && suitable(free, choice::accepts).size() < request.count();
+        return working.stream()
+                .flatMap(gpu -> sample.reserved().on(gpu.index()).stream())
+                .filter(each -> !each.job() && !each.user().equals(request.user()))
+                .sorted(Comparator.comparing(Reservation::end, Comparator.nullsFirst(Comparator.reverseOrder())))
+                .skip(spare)
+                .findFirst()
+                .map(each -> new WaitReason(WaitReason.Kind.RESERVATION, each.user(), each.end()))
+                .orElse(WaitReason.of(isPicky ? WaitReason.Kind.SEARCH : WaitReason.Kind.JOBS));
+    }
+}

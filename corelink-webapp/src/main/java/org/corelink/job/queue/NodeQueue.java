@@ -1,0 +1,790 @@
+package org.corelink.job.queue;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult;
+import org.corelink.job.JobResult.Cause;
+import org.corelink.job.JobState;
+import org.corelink.job.NodeJobs;
+import org.corelink.job.QueueOrder;
+import org.corelink.job.WaitReason;
+import org.corelink.job.local.JobNumbers;
+import org.corelink.job.local.JournalEntry;
+import org.corelink.job.local.StoredRequest;
+import org.corelink.job.queue.Phase.Obstacle;
+import org.corelink.job.queue.QueueClient.Presence;
+import org.corelink.job.queue.QueueEffect.Outcome;
+import org.corelink.job.queue.QueueEffect.Reply;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.shared.text.PeriodEnd;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * This node's queue of {@code corelink run} jobs. A job starts at most once, a GPU has one holder, and nothing is confirmed before it's stored.
+ *
+ * <p>It has no clock, lock, thread or file. The caller applies events one at a time, appends each step's entries to the journal, carries out its
+ * effects, and reports the writes as events. A phase changes immediately, but replies, starts and lists wait for the write. A failed write is
+ * repeated, and never rolled back: it may have reached the disk.
+ */
+public final class NodeQueue {
+    public static final int MAX_JOBS = 2_000;
+
+    /** A user with fewer queued jobs can also add to a queue that others have filled. */
+    private static final int MIN_USER_JOBS = 20;
+
+    /** How long a client can keep others waiting, as when its file server hangs. */
+    private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How long jobs keep their turn while their client isn't connected. A command may be blocked on its terminal. */
+    private static final Duration RUNNER_TIMEOUT = Duration.ofSeconds(20);
+
+    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(2);
+
+    /** How long the search for a job's remaining processes waits for a sample of its GPUs. Without a limit, a lost GPU would block reboots. */
+    private static final Duration SAMPLE_TIMEOUT = Duration.ofMinutes(1);
+
+    private static final Duration RESULT_TIMEOUT = Duration.ofSeconds(5);
+
+    /** How long {@code --no-wait} waits for GPUs that were just returned. */
+    private static final Duration NO_WAIT_TIMEOUT = Duration.ofSeconds(7);
+
+    /** Setting the clock by less moves no times. */
+    private static final Duration CLOCK_STEP = Duration.ofSeconds(5);
+
+    private final Map<Long, QueueJob> jobs = new LinkedHashMap<>();
+    private final Map<QueueClient, ClientState> clients = new HashMap<>();
+    private final Confirmations confirmations = new Confirmations();
+    private final Obstacles obstacles = new Obstacles(jobs.values());
+    private final List<QueueEffect> effects = new ArrayList<>();
+    private final GpuScheduler scheduler;
+    private final String boot;
+    private final JobNumbers numbers;
+    private final LongFunction<@Nullable JobRecord> records;
+
+    private Moment now = new Moment(Instant.EPOCH, Duration.ZERO);
+    private boolean isSampleRequested;
+
+    /** @param number what {@link QueueEvent.Written} names once these entries are stored */
+    public record Step(long number, List<JournalEntry> entries, List<QueueEffect> effects) {}
+
+    /** @param wasSeen whether it has ever been connected to this server */
+    private record ClientState(QueueEvent.Contact contact, Duration since, boolean wasSeen) {}
+
+    /** @param records finds the listed record of a job */
+    public NodeQueue(QueueOrder order, String boot, JobNumbers numbers, LongFunction<@Nullable JobRecord> records) {
+        this.boot = boot;
+        this.numbers = numbers;
+        this.records = records;
+        scheduler = new GpuScheduler(order);
+    }
+
+    /** Takes over the jobs of the last server. Call it before the first event. */
+    public Step resume(FormerQueue former, Moment moment) {
+        now = moment;
+        former.servedUsers().forEach(scheduler::onStart);
+        former.jobs(now).forEach(job -> jobs.put(job.number, job));
+        for (QueueJob job : List.copyOf(jobs.values())) {
+            clients.put(
+                    job.client(),
+                    new ClientState(
+                            new QueueEvent.Contact(job.client(), Presence.DISCONNECTED, ""), now.uptime(), false));
+            if (job.phase instanceof Phase.Running(Lease lease)) {
+                run(job, lease);
+            } else if (job.phase instanceof Phase.Ended(JobRecord record)) {
+                end(job, record);
+            }
+        }
+        // A power cut can keep the first of a rerun's two lines.
+        select(job -> job.stored != null && isReplaceable(job.stored.replaces(), true))
+                .forEach(this::replaceBy);
+        return finishStep();
+    }
+
+    public Step on(QueueEvent event, Moment moment) {
+        followClock(moment);
+        switch (event) {
+            case QueueEvent.Submit submit -> submit(submit);
+            case QueueEvent.Claim claim -> claim(claim);
+            case QueueEvent.Skip skip -> skip(skip);
+            case QueueEvent.Cancel cancel -> cancel(cancel);
+            case QueueEvent.Link(long call, long number, String rerunAs) -> {
+                link(number, rerunAs);
+                confirm(call, List.of(number));
+            }
+            case QueueEvent.Contact contact -> onContact(contact);
+            case QueueEvent.Exit(RunningProcess process) -> onExit(process);
+            case QueueEvent.Found found -> onFound(found);
+            case QueueEvent.Finished(long number) ->
+                Optional.ofNullable(jobs.get(number))
+                        .filter(job -> job.process != null)
+                        .ifPresent(this::remove);
+            case QueueEvent.Restored restored -> onRestored(restored);
+            case QueueEvent.Written(long step, boolean isStored) when isStored -> confirmations.onStored(step);
+            case QueueEvent.Written _ -> confirmations.onFailure();
+            case QueueEvent.Sample sample -> {
+                isSampleRequested &= sample.read().equals(scheduler.sample().read());
+                scheduler.onSample(sample, held(), now);
+            }
+            case QueueEvent.Tick _ -> tick();
+        }
+        return finishStep();
+    }
+
+    private Step finishStep() {
+        assignGpus();
+        select(job -> !(job.phase instanceof Phase.Waiting) || job.impatient != null)
+                .forEach(this::advance);
+        if (!isSampleRequested && scheduler.isOutdated()) {
+            isSampleRequested = true;
+            effects.addFirst(new QueueEffect.SampleGpus());
+        }
+        Step step = confirmations.finishStep(effects);
+        effects.clear();
+        return step;
+    }
+
+    private void submit(QueueEvent.Submit submit) {
+        QueueClient client = submit.request().client();
+        if (client.isCommand() || !clients.containsKey(client)) {
+            onContact(new QueueEvent.Contact(client, Presence.CONNECTED, ""));
+        }
+        List<QueueJob> known = select(job -> client.isCommand()
+                ? !(job.phase instanceof Phase.Ended)
+                        && (job.client().equals(client) || Objects.equals(job.process, client.process()))
+                : job.isNamedBy(client.uid(), submit.command().file()));
+        known.stream().filter(job -> job.number < 0).forEach(this::remove);
+        if (!known.isEmpty() && known.getLast().number > 0) {
+            resubmit(known.getLast(), submit);
+            return;
+        }
+        refusal(submit).ifPresentOrElse(outcome -> reply(submit.call(), outcome, List.of()), () -> accept(submit));
+    }
+
+    /**
+     * The reply to a submission whose first reply was lost. Empty if the queue must give it, as for a rerun that waits: the old job's record may not
+     * be stored yet. Any thread.
+     */
+    public static Optional<Reply> repeatReply(NodeJobs records, String user, String file, boolean isRerun) {
+        return records.select(job -> job.hasFile(user, file) && !(isRerun && job.isQueued())).stream()
+                .findFirst()
+                .map(job -> job.isOver() && job.start() == null
+                        ? new Reply(0, Outcome.WITHDRAWN, List.of())
+                        : new Reply(0, Outcome.DONE, List.of(job.number())));
+    }
+
+    private Optional<Outcome> refusal(QueueEvent.Submit submit) {
+        if (confirmations.isFailing() && (submit.labels().starter() == JobLabels.Starter.DETACHED || !submit.waits())) {
+            return Optional.of(Outcome.NOT_STORED);
+        }
+        QueueEvent.Replaced replaced = submit.replaced();
+        if (replaced != null
+                && (!isReplaceable(replaced.number(), replaced.isOnce())
+                        || isCancellable(replaced.number()) != replaced.isQueued())) {
+            return Optional.of(Outcome.CONFLICT);
+        }
+        List<QueueJob> queued =
+                jobs.size() < MAX_JOBS || (replaced != null && replaced.isQueued()) ? List.of() : queued();
+        return Optional.of(Outcome.FULL)
+                .filter(_ -> queued.size() >= MAX_JOBS
+                        && queued.stream()
+                                        .filter(job -> job.labels
+                                                .user()
+                                                .equals(submit.labels().user()))
+                                        .count()
+                                >= MIN_USER_JOBS);
+    }
+
+    private void accept(QueueEvent.Submit submit) {
+        QueueJob job = new QueueJob(
+                numbers.next(),
+                submit.labels(),
+                submit.command(),
+                submit.stored(),
+                submit.request(),
+                now.timeAt(submit.request().since()));
+        jobs.put(job.number, job);
+        obstacles.onSubmit(job);
+        // A job that won't wait gets no record unless it starts.
+        if (submit.waits()) {
+            confirmations.write(job, job.queued(boot, null, now), () -> show(job, new HashMap<>()), now);
+        }
+        if (submit.replaced() != null) {
+            replaceBy(job);
+        }
+        acknowledge(job, submit);
+    }
+
+    private void acknowledge(QueueJob job, QueueEvent.Submit submit) {
+        if (!submit.waits() && (job.phase instanceof Phase.Queued || job.phase instanceof Phase.Starting)) {
+            endCall(job, Outcome.CONFLICT);
+            job.impatient = new QueueJob.Call(submit.call(), now.after(NO_WAIT_TIMEOUT));
+        } else if (submit.labels().starter() == JobLabels.Starter.RUN) {
+            // A command that waits in its terminal has been promised nothing.
+            reply(submit.call(), Outcome.DONE, List.of(job.number));
+        } else if (submit.replaced() != null || job.shown != null || job.process != null) {
+            confirm(submit.call(), List.of(job.number));
+        } else {
+            confirmations.await(
+                    () -> reply(submit.call(), Outcome.DONE, List.of(job.number)),
+                    () -> {
+                        cancel(job, "Its submission was refused, because CoreLink couldn't store it.");
+                        reply(submit.call(), Outcome.NOT_STORED, List.of());
+                    },
+                    now);
+        }
+    }
+
+    /** Its client has missed the response, or has reconnected. A running command that asks for other GPUs returns its own. */
+    private void resubmit(QueueJob job, QueueEvent.Submit submit) {
+        GpuRequest request = submit.request();
+        if (job.phase instanceof Phase.Ended(JobRecord record) && record.start() == null) {
+            reply(submit.call(), Outcome.WITHDRAWN, List.of());
+            return;
+        }
+        if (request.client().isCommand()) {
+            switch (job.phase) {
+                case Phase.Running(Lease lease)
+                when request.since().equals(job.request.since()) ->
+                    effects.add(new QueueEffect.Start(job.number, lease, "", true));
+                case Phase.Cancelled _ -> dismissOnceStored(job);
+                case Phase.Starting _ -> {}
+                default -> {
+                    release(job);
+                    job.request = request;
+                    job.phase = Phase.READY;
+                }
+            }
+        }
+        acknowledge(job, submit);
+    }
+
+    private boolean isCancellable(long number) {
+        return jobs.get(number) instanceof QueueJob job && job.isCancellable();
+    }
+
+    private boolean isReplaceable(long number, boolean isOnce) {
+        return isCancellable(number)
+                || lastRecord(number)
+                        .map(record -> record.labels().stored())
+                        .filter(stored -> !isOnce || stored.rerunAs().isEmpty())
+                        .isPresent();
+    }
+
+    /** The record of a job that is over, even if it isn't stored yet. */
+    private Optional<JobRecord> lastRecord(long number) {
+        return jobs.get(number) instanceof QueueJob job && job.phase instanceof Phase.Ended(JobRecord record)
+                ? Optional.of(record)
+                : Optional.ofNullable(records.apply(number)).filter(JobRecord::isOver);
+    }
+
+    private void replaceBy(QueueJob rerun) {
+        long number = Objects.requireNonNull(rerun.stored).replaces();
+        Optional.ofNullable(jobs.get(number)).ifPresent(job -> cancel(job, ""));
+        String id = Objects.requireNonNull(rerun.labels.stored()).rerunOf();
+        link(number, id.substring(0, id.lastIndexOf('/') + 1) + rerun.number);
+    }
+
+    private void link(long number, String rerunAs) {
+        lastRecord(number).ifPresent(record -> {
+            QueueJob job = jobs.computeIfAbsent(number, _ -> QueueJob.of(record));
+            if (job.process != null) {
+                // Its result can be listed a moment before the queue hears of it.
+                release(job);
+                job.process = null;
+                job.shown = null;
+            }
+            end(
+                    job,
+                    record.with(record.labels()
+                            .with(Objects.requireNonNull(record.labels().stored())
+                                    .withRerun(rerunAs))));
+        });
+    }
+
+    private void assignGpus() {
+        List<QueueJob> queued = queued();
+        Map<QueueJob, List<Gpu>> given = scheduler.assign(
+                queued,
+                held(),
+                job -> !confirmations.isFailing() && job.obstacle() == null && isExpected(job.client()),
+                job -> job.client().isCommand() && !isConnected(job.client()),
+                now);
+        for (QueueJob job : queued) {
+            if (job.phase instanceof Phase.Offered && !given.containsKey(job)) {
+                job.phase = Phase.READY;
+            }
+        }
+        given.forEach((job, gpus) -> job.phase =
+                new Phase.Offered(gpus, job.phase instanceof Phase.Offered before ? before.deadline() : null));
+    }
+
+    /** Takes the steps that need no event of their own. */
+    private void advance(QueueJob job) {
+        if (job.impatient instanceof QueueJob.Call call && isHopeless(job, call)) {
+            endCall(job, confirmations.isFailing() ? Outcome.NOT_STORED : Outcome.NONE_FREE);
+            drop(job, result(Cause.CANCELLED, JobState.STOPPED), "");
+        } else if (job.phase instanceof Phase.Offered(List<Gpu> gpus, Duration deadline)
+                && deadline == null
+                && isConnected(job.client())) {
+            job.phase = new Phase.Offered(gpus, now.after(CLAIM_TIMEOUT));
+            effects.add(new QueueEffect.Offer(job.number, job.client(), job.command.file(), true));
+        } else if (job.phase instanceof Phase.Exited(Lease lease, Duration time, boolean isSearching) && !isSearching) {
+            // Containers are only recognized by the GPUs that they were given.
+            List<Gpu> gpus = scheduler.sample().gpus();
+            if (gpus.stream()
+                            .map(Gpu::index)
+                            .toList()
+                            .containsAll(lease.reservation().gpus())
+                    || now.hasReached(time.plus(SAMPLE_TIMEOUT))) {
+                job.phase = new Phase.Exited(lease, time, true);
+                effects.add(new QueueEffect.Search(job.number, lease, gpus));
+            }
+        }
+    }
+
+    private boolean isHopeless(QueueJob job, QueueJob.Call call) {
+        boolean mayBecomeFree = scheduler.isOutdated()
+                || !select(other -> other.phase instanceof Phase.Exited || other.phase instanceof Phase.Finishing)
+                        .isEmpty();
+        return confirmations.isFailing()
+                || (job.phase instanceof Phase.Waiting && (!mayBecomeFree || now.hasReached(call.deadline())));
+    }
+
+    private void claim(QueueEvent.Claim claim) {
+        RunningProcess process = claim.process();
+        QueueJob job = jobs.get(claim.number());
+        if (job != null && job.isNamedBy(process.uid(), claim.file())) {
+            if (job.phase instanceof Phase.Holding holding
+                    && holding.lease().process().equals(process)) {
+                if (holding instanceof Phase.Running(Lease lease)
+                        && !claim.file().isEmpty()) {
+                    effects.add(new QueueEffect.Start(job.number, lease, "", true));
+                }
+                return;
+            }
+            if (job.obstacle() != null) {
+                obstacles.onResponse(job, true, now);
+                assignGpus();
+                effects.addAll(obstacles.retry(this::isConnected, now));
+            }
+            if (job.phase instanceof Phase.Offered offered) {
+                start(job, job.request.on(offered.gpus(), process, now), claim);
+                return;
+            }
+        }
+        // A command goes on waiting.
+        if (!claim.file().isEmpty()) {
+            effects.add(new QueueEffect.Dismiss(process));
+        }
+    }
+
+    private void start(QueueJob job, Lease lease, QueueEvent.Claim claim) {
+        String note = claim.isScriptChanged() && job.stored != null ? StoredRequest.changed(job.stored.script()) : "";
+        Phase starting = new Phase.Starting(lease);
+        job.phase = starting;
+        scheduler.onStart(job.request.user());
+        confirmations.write(
+                job,
+                job.started(boot, lease, claim.supervisor(), note, time()),
+                () -> {
+                    if (job.phase.equals(starting)) {
+                        effects.add(
+                                new QueueEffect.Publish(job.started(boot, lease, claim.supervisor(), note, time())));
+                        effects.add(new QueueEffect.Start(job.number, lease, note, false));
+                        job.process = lease.process();
+                        run(job, lease);
+                        endCall(job, Outcome.DONE);
+                    }
+                },
+                now);
+    }
+
+    private void run(QueueJob job, Lease lease) {
+        job.phase = new Phase.Running(lease);
+        effects.add(new QueueEffect.Watch(lease.process()));
+    }
+
+    private void skip(QueueEvent.Skip skip) {
+        QueueJob job = jobs.get(skip.number());
+        if (job == null
+                || job.client().isCommand()
+                || !(job.phase instanceof Phase.Queued)
+                || !job.isNamedBy(skip.uid(), skip.file())) {
+            return;
+        }
+        if (skip.verdict() == QueueEvent.Skip.Verdict.LATER) {
+            obstacles.onMiss(job, skip.note(), now);
+            showReasons();
+            return;
+        }
+        obstacles.onResponse(job, false, now);
+        end(
+                job,
+                job.ended(
+                        switch (skip.verdict()) {
+                            case STARTED -> JobResult.unknown(time(), time());
+                            case DISCARDED -> result(Cause.CANCELLED, JobState.STOPPED);
+                            case FAILED, LATER -> result(Cause.NOT_STARTED, JobState.FAILED);
+                        },
+                        skip.note()));
+        effects.addAll(obstacles.retry(this::isConnected, now));
+    }
+
+    private void cancel(QueueEvent.Cancel cancel) {
+        List<Long> cancelled = new ArrayList<>();
+        for (long number : new LinkedHashSet<>(cancel.numbers())) {
+            if (jobs.get(number) instanceof QueueJob job && job.process == null) {
+                cancel(job, "");
+                cancelled.add(number);
+            }
+        }
+        // Killing a running job must not depend on the disk.
+        if (cancelled.isEmpty()) {
+            reply(cancel.call(), Outcome.DONE, cancelled);
+        } else {
+            confirm(cancel.call(), cancelled);
+        }
+    }
+
+    private void cancel(QueueJob job, String note) {
+        if (job.isCancellable() && job.client().isCommand()) {
+            job.phase = new Phase.Cancelled(time());
+            confirmations.write(job, job.queued(boot, null, now), () -> {}, now);
+            dismissOnceStored(job);
+        } else if (job.isCancellable()) {
+            end(job, job.ended(result(Cause.CANCELLED, JobState.STOPPED), note));
+        }
+    }
+
+    private void dismissOnceStored(QueueJob job) {
+        confirmations.await(
+                () -> effects.add(new QueueEffect.Dismiss(
+                        Objects.requireNonNull(job.client().process()))),
+                null,
+                now);
+    }
+
+    /** Takes a job out of the queue that may have no record yet, or a running one. */
+    private void drop(QueueJob job, JobResult result, String note) {
+        if (job.process != null) {
+            release(job);
+        } else if (job.isJournaled) {
+            end(job, job.ended(result, note));
+        } else {
+            remove(job);
+            numbers.giveBack(job.number);
+        }
+    }
+
+    private void end(QueueJob job, JobRecord record) {
+        if (job.phase instanceof Phase.Starting(Lease lease) && !job.client().isCommand()) {
+            effects.add(new QueueEffect.Dismiss(lease.process()));
+        }
+        Phase ended = new Phase.Ended(record);
+        job.phase = ended;
+        JournalEntry entry = new JournalEntry(record, null);
+        confirmations.write(
+                job,
+                entry,
+                () -> {
+                    if (job.phase.equals(ended)) {
+                        effects.add(new QueueEffect.Publish(entry));
+                        endCall(job, Outcome.DONE);
+                        remove(job);
+                    }
+                },
+                now);
+    }
+
+    private void onContact(QueueEvent.Contact contact) {
+        QueueClient client = contact.client();
+        ClientState before = clients.get(client);
+        boolean wasSeen = contact.presence() == Presence.CONNECTED || (before != null && before.wasSeen);
+        clients.put(
+                client,
+                new ClientState(
+                        contact,
+                        before != null && before.contact.presence() == contact.presence() ? before.since : now.uptime(),
+                        wasSeen));
+        for (QueueJob job : select(each -> each.client().equals(client))) {
+            if (contact.presence() == Presence.GONE) {
+                onGone(job, wasSeen);
+            } else if (job.phase instanceof Phase.Offered) {
+                // The offer went to another connection.
+                job.phase = Phase.READY;
+            } else if (job.obstacle() instanceof Obstacle obstacle) {
+                job.phase = new Phase.Waiting(obstacle.retriedAt(now.uptime()));
+            }
+        }
+    }
+
+    private void onGone(QueueJob job, boolean wasSeen) {
+        if (job.phase instanceof Phase.Cancelled) {
+            end(job, job.ended(result(Cause.CANCELLED, JobState.STOPPED), ""));
+        } else if (job.phase instanceof Phase.Queued && !job.client().isCommand()) {
+            drop(job, result(Cause.RUNNER_LOST, JobState.STOPPED), "To queue it again: corelink rerun lost");
+        } else if (job.client().isCommand()
+                && (job.phase instanceof Phase.Queued || job.phase instanceof Phase.Starting)) {
+            // A command that this server has never seen may have run under an earlier release.
+            drop(
+                    job,
+                    wasSeen
+                            ? new JobResult(
+                                    JobState.STOPPED, Cause.CANCELLED, null, JobResult.Source.KERNEL, time(), time())
+                            : JobResult.unknown(time(), time()),
+                    "");
+        }
+    }
+
+    private boolean isConnected(QueueClient client) {
+        return clients.get(client) instanceof ClientState state && state.contact.presence() == Presence.CONNECTED;
+    }
+
+    private boolean isExpected(QueueClient client) {
+        return clients.get(client) instanceof ClientState state
+                && switch (state.contact.presence()) {
+                    case CONNECTED -> true;
+                    case DISCONNECTED ->
+                        !now.hasReached(state.since.plus(client.isCommand() ? COMMAND_TIMEOUT : RUNNER_TIMEOUT));
+                    case SUSPENDED, GONE -> false;
+                };
+    }
+
+    private void onExit(RunningProcess process) {
+        for (QueueJob job : jobs.values()) {
+            if (job.phase instanceof Phase.Running(Lease lease)
+                    && lease.process().equals(process)) {
+                job.phase = new Phase.Exited(lease, now.uptime(), false);
+                scheduler.onReturn(lease, now);
+                isSampleRequested = false;
+            }
+        }
+    }
+
+    private void onFound(QueueEvent.Found found) {
+        if (jobs.get(found.number()) instanceof QueueJob job && job.phase instanceof Phase.Exited exited) {
+            if (found.successor() != null) {
+                run(job, exited.lease().continuedBy(found.successor()));
+            } else if (job.number < 0) {
+                remove(job);
+            } else {
+                job.phase = new Phase.Finishing(exited.lease(), now.after(RESULT_TIMEOUT));
+                effects.add(new QueueEffect.Settle());
+            }
+        }
+    }
+
+    private void release(QueueJob job) {
+        if (job.phase instanceof Phase.Running(Lease lease)) {
+            scheduler.onReturn(lease, now);
+        }
+        job.phase = new Phase.Released();
+    }
+
+    private void remove(QueueJob job) {
+        release(job);
+        endCall(job, Outcome.NONE_FREE);
+        jobs.remove(job.number);
+    }
+
+    /** Since the backup, its queued jobs may have run or been cancelled, and other jobs may have started. */
+    private void onRestored(QueueEvent.Restored restored) {
+        restored.live().forEach((number, lease) -> {
+            QueueJob job = jobs.getOrDefault(number, QueueJob.of(number, lease, now));
+            if (job.isCancellable()
+                    && job.client().uid() == lease.process().uid()
+                    && lastRecord(number).isEmpty()) {
+                jobs.put(number, job);
+                job.process = lease.firstProcess();
+                run(job, lease);
+                JournalEntry entry = job.started(
+                        boot,
+                        lease,
+                        null,
+                        "It was found running after a restore.",
+                        now.timeAt(lease.startedAfterBoot()));
+                effects.add(new QueueEffect.Publish(entry));
+                confirmations.write(job, entry, () -> {}, now);
+            }
+        });
+        select(job -> !job.client().isCommand())
+                .forEach(job -> cancel(
+                        job,
+                        "It was queued in a backup that was restored, and may have run or been cancelled since. To"
+                                + " submit it again: corelink rerun "
+                                + job.number));
+        confirmations.await(() -> reply(restored.call(), Outcome.DONE, List.of()), null, now);
+    }
+
+    private void tick() {
+        confirmations.tick(now);
+        List.copyOf(jobs.values()).forEach(this::expire);
+        effects.addAll(obstacles.retry(this::isConnected, now));
+        clients.keySet().retainAll(jobs.values().stream().map(QueueJob::client).collect(Collectors.toSet()));
+        isSampleRequested = false;
+        showReasons();
+    }
+
+    private void expire(QueueJob job) {
+        switch (job.phase) {
+            case Phase.Queued _
+            when !job.client().isCommand()
+                    && job.request.end() instanceof PeriodEnd.At(Instant end)
+                    && !end.isAfter(now.time()) -> cancel(job, "No GPUs became free before the time of --until.");
+            case Phase.Offered(List<Gpu> _, Duration deadline)
+            when deadline != null && now.hasReached(deadline) -> obstacles.onSilence(job, now);
+            case Phase.Running(Lease lease) when lease.isOver(now) -> release(job);
+            case Phase.Running(Lease lease) -> job.phase = new Phase.Running(lease.at(now));
+            case Phase.Finishing(Lease _, Duration deadline) when now.hasReached(deadline) -> release(job);
+            case Phase.Released _ when job.number < 0 -> remove(job);
+            default -> {}
+        }
+    }
+
+    private void followClock(Moment next) {
+        Duration step = Duration.between(now.timeAt(Duration.ZERO), next.timeAt(Duration.ZERO));
+        now = next;
+        if (step.abs().compareTo(CLOCK_STEP) > 0) {
+            jobs.values().forEach(job -> job.submitted = job.submitted.plus(step));
+            select(job -> job.shown != null && job.isCancellable())
+                    .forEach(job -> effects.add(new QueueEffect.Publish(job.queued(boot, job.shown, now))));
+        }
+    }
+
+    private void showReasons() {
+        Map<List<Object>, WaitReason> reasons = new HashMap<>();
+        select(job -> job.shown != null && job.process == null).forEach(job -> show(job, reasons));
+    }
+
+    /** Lists a job that hasn't started, if its reason is new. {@code reasons} saves repeating the work for equal requests. */
+    private void show(QueueJob job, Map<List<Object>, WaitReason> reasons) {
+        QueueJob.Shown shown;
+        if (confirmations.isFailing()) {
+            shown = QueueJob.Shown.of(WaitReason.Kind.STORAGE, "");
+        } else if (job.obstacle() instanceof Obstacle obstacle) {
+            shown = QueueJob.Shown.of(
+                    obstacle.isSilent() ? WaitReason.Kind.CLIENT : WaitReason.Kind.FILES, obstacle.note());
+        } else if (clients.get(job.client()) instanceof ClientState state
+                && (!isExpected(job.client()) || !state.contact.note().isEmpty())) {
+            shown = QueueJob.Shown.of(WaitReason.Kind.CLIENT, state.contact.note());
+        } else if (job.request.isAfter(scheduler.sample().reboot())) {
+            shown = QueueJob.Shown.of(WaitReason.Kind.REBOOT, "");
+        } else if (job.phase instanceof Phase.Waiting && scheduler.sample().isOpen()) {
+            shown = new QueueJob.Shown(
+                    reasons.computeIfAbsent(
+                            GpuScheduler.kind(job.request), _ -> scheduler.explain(job.request, held())),
+                    "");
+        } else {
+            shown = QueueJob.Shown.of(WaitReason.Kind.JOBS, "");
+        }
+        if (!shown.equals(job.shown)) {
+            job.shown = shown;
+            effects.add(new QueueEffect.Publish(job.queued(boot, shown, now)));
+        }
+    }
+
+    public QueueSnapshot snapshot() {
+        List<Lease> leases = new ArrayList<>();
+        Set<Long> starting = new HashSet<>();
+        Map<QueueClient, String> users = new HashMap<>();
+        Set<QueueClient> busy = new HashSet<>();
+        List<QueueJob> waiting = select(job -> job.phase instanceof Phase.Waiting);
+        for (QueueJob job : jobs.values()) {
+            if (job.phase instanceof Phase.Holding holding && !(holding instanceof Phase.Finishing)) {
+                leases.add(holding.lease());
+            }
+            if (job.phase instanceof Phase.Offered || job.phase instanceof Phase.Starting) {
+                starting.add(job.number);
+            }
+            if (job.phase instanceof Phase.Queued
+                    || job.phase instanceof Phase.Starting
+                    || job.phase instanceof Phase.Cancelled) {
+                users.putIfAbsent(job.client(), job.labels.user());
+            } else {
+                busy.add(job.client());
+            }
+        }
+        Map<QueueClient, QueueEvent.Contact> contacts = users.keySet().stream()
+                .collect(Collectors.toUnmodifiableMap(
+                        client -> client, client -> Objects.requireNonNull(clients.get(client)).contact));
+        return new QueueSnapshot(
+                List.copyOf(leases),
+                waiting.size(),
+                Set.copyOf(starting),
+                contacts,
+                Map.copyOf(users),
+                Set.copyOf(busy),
+                confirmations.isFailing(),
+                scheduler.line(waiting, leases));
+    }
+
+    /** The user's queued jobs that were submitted with another version of this one's script. */
+    public int countOutdatedBy(StoredRequest newest) {
+        return select(job -> job.stored instanceof StoredRequest other
+                        && !other.checksum().equals(newest.checksum())
+                        && other.uid() == newest.uid()
+                        && other.script().equals(newest.script())
+                        && job.phase instanceof Phase.Queued)
+                .size();
+    }
+
+    private List<Lease> held() {
+        return select(job -> job.phase instanceof Phase.Holding).stream()
+                .map(job -> ((Phase.Holding) job.phase).lease())
+                .toList();
+    }
+
+    private List<QueueJob> queued() {
+        return select(job -> job.phase instanceof Phase.Queued);
+    }
+
+    private List<QueueJob> select(Predicate<QueueJob> filter) {
+        List<QueueJob> found = new ArrayList<>();
+        for (QueueJob job : jobs.values()) {
+            if (filter.test(job)) {
+                found.add(job);
+            }
+        }
+        return found;
+    }
+
+    private void confirm(long call, List<Long> concerned) {
+        confirmations.await(
+                () -> reply(call, Outcome.DONE, concerned), () -> reply(call, Outcome.NOT_STORED, concerned), now);
+    }
+
+    private void endCall(QueueJob job, Outcome outcome) {
+        if (job.impatient instanceof QueueJob.Call call) {
+            reply(call.id(), outcome, outcome == Outcome.DONE ? List.of(job.number) : List.of());
+            job.impatient = null;
+        }
+    }
+
+    private void reply(long call, Outcome outcome, List<Long> concerned) {
+        effects.add(new QueueEffect.Reply(call, outcome, concerned));
+    }
+
+    private JobResult result(Cause cause, JobState state) {
+        return JobResult.unknown(time(), time()).because(cause, state);
+    }
+
+    private Instant time() {
+        return now.timeAt(now.uptime());
+    }
+}

@@ -1,0 +1,34 @@
+package org.corelink.job.queue;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import org.corelink.job.QueueOrder;
+
+/**
+ * Whose turn it is.
+ *
+ * @param held the number of GPUs that each user has
+ * @param served the users who have had jobs, the one with the latest start last
+ */
+record Turns(QueueOrder order, Map<String, Integer> held, List<String> served) {
+    /** The jobs of {@code first} stay in front. */
+    <T> List<T> sort(Collection<T> first, List<T> rest, Function<T, GpuRequest> request) {
+        Map<String, Integer> gpus = new HashMap<>(held);
+        first.stream().map(request).forEach(each -> gpus.merge(each.user(), each.count(), Integer::sum));
+        List<T> byAge = new ArrayList<>(rest);
+        byAge.sort(Comparator.comparing(job -> request.apply(job).since()));
+        List<T> all = new ArrayList<>(first);
+        all.addAll(order.sort(
+                byAge,
+                job -> request.apply(job).user(),
+                job -> request.apply(job).count(),
+                gpus,
+                served));
+        return all;
+    }
+}

@@ -1,0 +1,220 @@
+package org.corelink.job.run;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+import org.corelink.job.local.JobRecorder;
+import org.corelink.job.queue.FormerQueue;
+import org.corelink.job.queue.Moment;
+import org.corelink.job.queue.NodeQueue;
+import org.corelink.job.queue.QueueClock;
+import org.corelink.job.queue.QueueEffect;
+import org.corelink.job.queue.QueueEffect.Reply;
+import org.corelink.job.queue.QueueEvent;
+import org.corelink.job.queue.QueueSnapshot;
+import org.corelink.shared.Impure;
+import org.corelink.shared.files.BlockingThreads;
+import org.jspecify.annotations.Nullable;
+
+/** Applies events to the {@link NodeQueue} on one thread, and writes its entries on another. Thread-safe. */
+@Impure
+final class QueueThread {
+    static final System.Logger LOG = System.getLogger(QueueThread.class.getName());
+
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    private final Map<Long, CompletableFuture<Reply>> calls = new ConcurrentHashMap<>();
+    private final AtomicLong lastCall = new AtomicLong();
+    private final Thread thread = Thread.ofPlatform().daemon().name("run-queue").unstarted(this::run);
+    private final ExecutorService writer = BlockingThreads.upTo(1, "run-journal");
+    private final NodeQueue queue;
+    private final JobRecorder recorder;
+    private final Listener listener;
+
+    private volatile QueueSnapshot snapshot;
+    private volatile boolean isClosed;
+
+    // Only for the queue's thread.
+    private QueueEvent.@Nullable Sample sample;
+    private long appendedStep;
+    private long storedStep;
+    private boolean isWriting;
+
+    /** All calls are on the queue's thread, and must not block. */
+    interface Listener {
+        QueueEvent.Sample sample(Moment now);
+
+        void onStep(QueueSnapshot before, List<QueueEffect> effects);
+
+        void onTick();
+
+        /** Whether it needs ticks although there are no jobs. */
+        boolean isBusy();
+    }
+
+    QueueThread(NodeQueue queue, JobRecorder recorder, Listener listener) {
+        this.queue = queue;
+        this.recorder = recorder;
+        this.listener = listener;
+        snapshot = queue.snapshot();
+    }
+
+    void start(FormerQueue former) {
+        finish(queue.resume(former, QueueClock.now()));
+        thread.start();
+    }
+
+    QueueSnapshot snapshot() {
+        return snapshot;
+    }
+
+    void execute(Runnable task) {
+        tasks.add(task);
+    }
+
+    void post(QueueEvent event) {
+        execute(() -> apply(event));
+    }
+
+    /** Has the queue look at the node again. */
+    void refresh() {
+        execute(() -> applySample(QueueClock.now()));
+    }
+
+    /**
+     * Applies the event with this call's number, and waits for the reply. {@code event} runs on the queue's thread.
+     *
+     * @throws InterruptedException also if the server stops. The client then gets no response, and asks again
+     */
+    Reply call(LongFunction<QueueEvent> event) throws InterruptedException {
+        long call = lastCall.incrementAndGet();
+        CompletableFuture<Reply> reply = new CompletableFuture<>();
+        calls.put(call, reply);
+        try {
+            if (isClosed) {
+                reply.cancel(false);
+            }
+            execute(() -> {
+                try {
+                    apply(event.apply(call));
+                } catch (RuntimeException e) {
+                    reply.completeExceptionally(e);
+                }
+            });
+            return reply.get();
+        } catch (CancellationException e) {
+            throw (InterruptedException) new InterruptedException("CoreLink is stopping").initCause(e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e.getCause());
+        } finally {
+            calls.remove(call);
+        }
+    }
+
+    private void run() {
+        long nextTick = System.nanoTime();
+        while (!isClosed) {
+            try {
+                Runnable task = snapshot.isEmpty() && !listener.isBusy()
+                        ? tasks.take()
+                        : tasks.poll(nextTick - System.nanoTime(), TimeUnit.NANOSECONDS);
+                if (task != null) {
+                    task.run();
+                }
+                if (!isClosed && System.nanoTime() - nextTick >= 0) {
+                    nextTick = System.nanoTime() + TICK.toNanos();
+                    apply(new QueueEvent.Tick());
+                    write();
+                    listener.onTick();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                return;
+            } catch (RuntimeException e) {
+                LOG.log(System.Logger.Level.ERROR, "The GPU queue had an internal error, and continues.", e);
+            }
+        }
+    }
+
+    /** Only on the queue's thread, and not within a step. */
+    void apply(QueueEvent event) {
+        Moment now = QueueClock.now();
+        applySample(now);
+        finish(queue.on(event, now));
+    }
+
+    private void applySample(Moment now) {
+        QueueEvent.Sample latest = listener.sample(now);
+        if (!latest.equals(sample)) {
+            sample = latest;
+            finish(queue.on(latest, now));
+        }
+    }
+
+    private void finish(NodeQueue.Step step) {
+        if (!step.entries().isEmpty()) {
+            recorder.append(step.entries());
+            appendedStep = step.number();
+            write();
+        }
+        QueueSnapshot before = snapshot;
+        snapshot = queue.snapshot();
+        listener.onStep(before, step.effects());
+        for (QueueEffect effect : step.effects()) {
+            if (effect instanceof Reply reply && calls.get(reply.call()) instanceof CompletableFuture<Reply> call) {
+                call.complete(reply);
+            }
+        }
+    }
+
+    /** One write takes all steps so far. After a failure, the next tick tries again. */
+    private void write() {
+        if (isWriting || storedStep == appendedStep) {
+            return;
+        }
+        isWriting = true;
+        long step = appendedStep;
+        var _ = CompletableFuture.supplyAsync(recorder::write, writer)
+                .whenComplete((isStored, error) -> execute(() -> {
+                    if (error != null) {
+                        LOG.log(System.Logger.Level.ERROR, "Storing the job records had an internal error.", error);
+                    }
+                    onWritten(step, error == null && isStored);
+                }));
+    }
+
+    private void onWritten(long step, boolean isStored) {
+        isWriting = false;
+        if (isStored) {
+            storedStep = step;
+            write();
+        }
+        apply(new QueueEvent.Written(step, isStored));
+    }
+
+    /** {@code last} runs on the queue's thread. */
+    void close(Runnable last) {
+        execute(() -> {
+            isClosed = true;
+            calls.values().forEach(call -> call.cancel(false));
+            last.run();
+        });
+        try {
+            var _ = thread.join(TICK.multipliedBy(2));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        writer.shutdown();
+    }
+}

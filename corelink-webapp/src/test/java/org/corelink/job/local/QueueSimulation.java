@@ -1,0 +1,568 @@
+package org.corelink.job.local;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.corelink.job.JobLabels;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.QueueOrder;
+import org.corelink.job.local.QueueLedger.Job;
+import org.corelink.job.queue.FormerQueue;
+import org.corelink.job.queue.GpuRequest;
+import org.corelink.job.queue.NodeQueue;
+import org.corelink.job.queue.QueueClient;
+import org.corelink.job.queue.QueueClient.Presence;
+import org.corelink.job.queue.QueueEffect;
+import org.corelink.job.queue.QueueEffect.Outcome;
+import org.corelink.job.queue.QueueEffect.Reply;
+import org.corelink.job.queue.QueueEvent;
+import org.corelink.job.queue.QueueEvent.Skip.Verdict;
+import org.corelink.node.NodeState;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuCondition;
+import org.corelink.node.gpu.GpuInventory;
+import org.corelink.node.gpu.GpuInventory.MigPartition;
+import org.corelink.node.gpu.GpuMetric;
+import org.corelink.node.gpu.GpuReading;
+import org.corelink.node.gpu.PcieLink;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.machine.MachineReading;
+import org.corelink.node.machine.PreviousBoot;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.node.reservation.Reservations;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One seed's run of the real queue, recorder and journal, between simulated users, runners and faults. Messages arrive in any order. The
+ * runners keep no {@code .started} mark, so the server alone must prevent a second start.
+ */
+final class QueueSimulation {
+    private static final int STEPS = 700;
+    private static final int DIVIDED = 2;
+    private static final List<Gpu> GPUS = List.of(gpu(0), gpu(1), dividedGpu());
+    private static final List<String> USERS = List.of("anna", "ben", "chen");
+    private static final List<String> DIRECTORIES = List.of("/vision", "/speech");
+    private static final NodeState NODE = node();
+
+    final QueueLedger ledger = new QueueLedger();
+
+    private final Random random;
+    /** How many messages arrive in a step. */
+    private final int speed;
+
+    private final Consumer<Supplier<String>> trace;
+    private final SimulatedHost host = new SimulatedHost();
+    private final SimulatedDisk disk;
+    private final Set<String> missing = new HashSet<>();
+    /** How each client that still waits for a response asks again. */
+    private final Map<Object, Runnable> retries = new LinkedHashMap<>();
+
+    private final Map<RunningProcess, Job> waiting = new LinkedHashMap<>();
+    private List<Reservation> reserved = List.of();
+    private boolean isInMaintenance;
+    private boolean hasFaults = true;
+
+    // These end with the server.
+    private final List<Runnable> messages = new ArrayList<>();
+    private final Map<Long, Consumer<Reply>> calls = new HashMap<>();
+    private final Set<RunningProcess> watched = new LinkedHashSet<>();
+    private JobRecorder recorder;
+    private NodeQueue queue;
+    private long lastCall;
+    private long appended;
+    private long stored;
+    private boolean isWriting;
+
+    QueueSimulation(long seed, Consumer<Supplier<String>> trace) {
+        this.trace = trace;
+        random = new Random(seed);
+        speed = 1 + Math.floorMod(seed, 3);
+        disk = new SimulatedDisk(random);
+        startServer();
+    }
+
+    static Gpu gpu(int index) {
+        return new Gpu(
+                GpuInventory.of(index, "H200", PcieLink.UNKNOWN),
+                new GpuReading(Map.of(GpuMetric.MEMORY_USED, 0, GpuMetric.MEMORY_TOTAL, 143_000), null, List.of()),
+                GpuCondition.WORKING);
+    }
+
+    private static Gpu dividedGpu() {
+        GpuInventory card = gpu(DIVIDED).inventory();
+        List<MigPartition.Instance> parts = IntStream.range(0, 2)
+                .mapToObj(i -> new MigPartition.Instance(i, i, 0, 14, 10, 10_000, "MIG-" + i, 0))
+                .toList();
+        return new Gpu(
+                new GpuInventory(
+                        DIVIDED,
+                        "H200",
+                        card.identity(),
+                        143_000,
+                        card.powerLimits(),
+                        card.pcie(),
+                        new MigPartition(true, parts),
+                        null,
+                        null),
+                gpu(DIVIDED).reading(),
+                GpuCondition.WORKING);
+    }
+
+    private static NodeState node() {
+        NodeState node = new NodeState("1", false, GPUS, null, 0, 0, null, 0, 0L);
+        return node.with(node.host()
+                .system()
+                .with(new MachineReading(
+                        List.of(), List.of(), List.of(), List.of(), new PreviousBoot(PreviousBoot.End.POWER, ""))));
+    }
+
+    void run() {
+        for (int step = 0; step < STEPS; step++) {
+            host.pass(Duration.ofMillis(10));
+            act();
+            ledger.check(recorder.records(), DIVIDED);
+        }
+        log("the faults stop");
+        hasFaults = false;
+        disk.mode = SimulatedDisk.Mode.WORKING;
+        missing.clear();
+        reserved = List.of();
+        isInMaintenance = false;
+        settle(80);
+        for (List<Job> running = running(); !running.isEmpty(); running = running()) {
+            exit(running.getFirst());
+            settle(2);
+            List<Job> before = running;
+            running().stream()
+                    .filter(job -> !before.contains(job))
+                    .forEach(
+                            job -> ledger.checkTurn(job, queue.snapshot().line().get()));
+        }
+        startServer();
+        settle(1);
+        ledger.checkEnd(recorder.records());
+    }
+
+    private void act() {
+        int choice = random.nextInt(100);
+        if (choice < 60 && !messages.isEmpty()) {
+            for (int count = 0; count < speed && !messages.isEmpty(); count++) {
+                messages.remove(random.nextInt(messages.size())).run();
+                ledger.check(recorder.records(), DIVIDED);
+            }
+        } else if (choice < 74) {
+            tick();
+        } else if (choice < 82) {
+            submit(null);
+        } else if (choice < 89) {
+            pick(running()).ifPresent(this::exit);
+        } else if (choice < 91) {
+            cancel();
+        } else if (choice < 93) {
+            // As from two terminals.
+            pick(ledger.select(job -> job.number != 0
+                            && job.process == null
+                            && !job.request.client().isCommand()))
+                    .ifPresent(job -> List.of(job, job).forEach(this::submit));
+        } else {
+            injectFault();
+        }
+    }
+
+    private void injectFault() {
+        switch (random.nextInt(16)) {
+            case 0, 1, 2 -> startServer();
+            case 3 -> reboot();
+            case 4 ->
+                host.clockError =
+                        Duration.ofHours(pick(List.of(0, 0, -2, 2, -960, 960)).orElseThrow());
+            case 5 -> isInMaintenance = random.nextInt(4) == 0;
+            case 6 ->
+                reserved = List.of(new Reservation(
+                        List.of(random.nextInt(GPUS.size())), pick(USERS).orElseThrow(), null, "", null, false));
+            case 7 ->
+                pick(DIRECTORIES)
+                        .filter(directory -> !missing.remove(directory))
+                        .ifPresent(missing::add);
+            case 8 -> pick(List.copyOf(waiting.keySet())).ifPresent(this::interrupt);
+            case 9, 10, 11 ->
+                disk.mode = pick(List.of(SimulatedDisk.Mode.values())).orElseThrow();
+            default -> disk.mode = SimulatedDisk.Mode.WORKING;
+        }
+        log("disk " + disk.mode + ", clock off by " + host.clockError + ", missing " + missing + ", maintenance "
+                + isInMaintenance);
+        sample();
+    }
+
+    private void interrupt(RunningProcess process) {
+        log("process " + process.pid() + " is killed while it waits");
+        waiting.get(process).isExcused = true;
+        stopWaiting(process);
+        host.kill(process);
+    }
+
+    private void reboot() {
+        log("the power is cut");
+        List.copyOf(waiting.keySet()).forEach(this::interrupt);
+        ledger.select(retries::containsKey).forEach(job -> job.isExcused = true);
+        retries.clear();
+        running().forEach(job -> job.process = null);
+        host.reboot();
+        startServer();
+    }
+
+    private void startServer() {
+        log("a new server starts");
+        // A write that hung can still reach the disk.
+        if (disk.mode == SimulatedDisk.Mode.HUNG && random.nextBoolean()) {
+            disk.mode = SimulatedDisk.Mode.WORKING;
+            var _ = recorder.write();
+        }
+        messages.clear();
+        calls.clear();
+        watched.clear();
+        appended = 0;
+        stored = 0;
+        isWriting = false;
+        recorder = new JobRecorder(
+                disk, host, () -> new Tick(host.now().time(), host.now().uptime()));
+        queue = new NodeQueue(QueueOrder.FAIR, host.boot(), recorder.numbers(), recorder.records()::find);
+        recorder.useQueue(() -> queue.snapshot().holders(), number -> send(new QueueEvent.Finished(number)));
+        finish(queue.resume(
+                new FormerQueue(recorder.takeRunJobs(), List.of(), recorder.records(), _ -> _ -> true), host.now()));
+        recorder.update(NODE);
+        messages.addAll(retries.values());
+    }
+
+    private void settle(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            tick();
+            while (!messages.isEmpty()) {
+                messages.removeFirst().run();
+                ledger.check(recorder.records(), DIVIDED);
+            }
+        }
+    }
+
+    private void tick() {
+        host.pass(Duration.ofSeconds(1));
+        recorder.update(NODE);
+        sample();
+        apply(new QueueEvent.Tick());
+        noticeExits();
+        queue.snapshot().clients().values().stream()
+                .sorted(Comparator.comparing(known -> known.client().toString()))
+                .forEach(known -> {
+                    QueueClient client = known.client();
+                    if (client.isCommand()
+                            ? !host.isRunning(client.process())
+                            : known.presence() != Presence.CONNECTED) {
+                        apply(new QueueEvent.Contact(
+                                client, client.isCommand() ? Presence.GONE : Presence.CONNECTED, ""));
+                    }
+                });
+    }
+
+    private void sample() {
+        host.pass(Duration.ofMillis(1));
+        List<Gpu> gpus = isInMaintenance ? NODE.drained().gpus() : GPUS;
+        apply(new QueueEvent.Sample(gpus, host.now().uptime(), new Reservations(reserved), null, true));
+    }
+
+    private void noticeExits() {
+        watched.stream()
+                .filter(process -> !host.isRunning(process))
+                .map(QueueEvent.Exit::new)
+                .forEach(this::send);
+        watched.removeIf(process -> !host.isRunning(process));
+    }
+
+    /** Some leave a process in the background. */
+    private void exit(Job job) {
+        host.kill(job.process);
+        job.process = hasFaults && random.nextInt(6) == 0 ? host.spawn(job.process.uid()) : null;
+        log(job.name + (job.process == null ? " exits" : " goes on in the background"));
+        noticeExits();
+    }
+
+    private void submit(@Nullable Job original) {
+        String user = original == null ? pick(USERS).orElseThrow() : original.request.user();
+        long uid = USERS.indexOf(user);
+        QueueClient client = original == null && random.nextInt(4) == 0
+                ? QueueClient.command(host.spawn(uid))
+                : QueueClient.runner(uid, null);
+        Job job = new Job(
+                new GpuRequest(
+                        client,
+                        user,
+                        "job" + ledger.jobs.size(),
+                        random.nextInt(8) == 0 ? 2 : 1,
+                        _ -> true,
+                        null,
+                        host.now().uptime(),
+                        null),
+                pick(DIRECTORIES).orElseThrow());
+        ledger.jobs.add(job);
+        job.original = original;
+        boolean waits = original != null || random.nextInt(10) > 0;
+        QueueEvent.Replaced replaced = original == null
+                ? null
+                : new QueueEvent.Replaced(
+                        original.number,
+                        recorder.records().find(original.number).isQueued(),
+                        true);
+        if (client.isCommand()) {
+            waiting.put(client.process(), job);
+        } else if (original != null) {
+            original.isExcused = true;
+        }
+        ask(client.isCommand() ? client.process() : job, () -> sendSubmission(job, waits, replaced));
+    }
+
+    private void sendSubmission(Job job, boolean waits, QueueEvent.@Nullable Replaced replaced) {
+        GpuRequest request = job.request;
+        boolean isCommand = request.client().isCommand();
+        Consumer<Reply> onReply = reply -> {
+            retries.remove(job);
+            if (reply.outcome() == Outcome.DONE && !isCommand) {
+                job.number = reply.numbers().getFirst();
+                Optional.ofNullable(job.original)
+                        .filter(_ -> replaced.isQueued())
+                        .ifPresent(ledger::onCancelled);
+            } else if (reply.outcome() != Outcome.DONE) {
+                job.isExcused = true;
+                job.isDiscarded = reply.numbers().isEmpty() && !job.hasStarted;
+                Optional.ofNullable(request.client().process())
+                        .filter(waiting::containsKey)
+                        .ifPresent(this::interrupt);
+            }
+        };
+        Optional<Reply> earlier =
+                NodeQueue.repeatReply(recorder.records(), request.user(), job.file(), replaced != null);
+        if (earlier.isPresent()) {
+            onReply.accept(earlier.get());
+            return;
+        }
+        long old = replaced == null ? 0 : replaced.number();
+        JobLabels labels = JobLabels.of(
+                isCommand ? JobLabels.Starter.RUN : JobLabels.Starter.DETACHED,
+                request.user(),
+                job.name,
+                "",
+                request.count());
+        calls.put(++lastCall, onReply);
+        apply(new QueueEvent.Submit(
+                lastCall,
+                request,
+                isCommand ? labels : labels.with(new JobLabels.Stored("", true, old == 0 ? "" : "ws1/" + old, "")),
+                new JobCommand("python", job.directory, "").withFile(job.file()),
+                isCommand ? null : new StoredRequest(request.client().uid(), null, "", null, "", "", "", old),
+                waits,
+                replaced));
+    }
+
+    private void cancel() {
+        Map<Long, Job> named = new LinkedHashMap<>();
+        recorder.records()
+                .select(record -> !record.isOver() && random.nextInt(6) == 0)
+                .forEach(
+                        record -> named.put(record.number(), job(record.labels().name())));
+        named.values().forEach(job -> job.isExcused = true);
+        calls.put(
+                ++lastCall,
+                reply -> reply.numbers().stream()
+                        .filter(_ -> reply.outcome() == Outcome.DONE)
+                        .map(named::get)
+                        .forEach(ledger::onCancelled));
+        send(new QueueEvent.Cancel(lastCall, named.keySet()));
+    }
+
+    private void onOffer(QueueEffect.Offer offer) {
+        QueueClient client = offer.client();
+        if (client.isCommand()) {
+            apply(new QueueEvent.Claim(offer.number(), "", client.process(), null, false));
+            return;
+        }
+        Job job = job(offer.file().substring(offer.file().lastIndexOf('/') + 1));
+        if (job.isDiscarded || missing.contains(job.directory)) {
+            send(new QueueEvent.Skip(
+                    offer.number(),
+                    offer.file(),
+                    client.uid(),
+                    job.isDiscarded ? Verdict.DISCARDED : offer.mayWait() ? Verdict.LATER : Verdict.FAILED,
+                    ""));
+        } else if (!isLost()) {
+            RunningProcess process = host.spawn(client.uid());
+            waiting.put(process, job);
+            ask(process, () -> apply(new QueueEvent.Claim(offer.number(), offer.file(), process, null, false)));
+        }
+    }
+
+    /** The process gets a response, or misses it and asks again. {@code start} is null for a refusal. */
+    private void respond(RunningProcess process, QueueEffect.@Nullable Start start) {
+        Job job = waiting.get(process);
+        if (job != null && isLost()) {
+            log("process " + process.pid() + " misses its response");
+            messages.add(retries.get(process));
+        } else if (job != null) {
+            stopWaiting(process);
+            if (start == null) {
+                host.kill(process);
+            } else {
+                ledger.onStart(job, process, start.lease().of(GPUS));
+                job.number = start.number();
+            }
+        }
+    }
+
+    private void ask(Object client, Runnable request) {
+        retries.put(
+                client,
+                () -> Optional.of(request)
+                        .filter(_ -> retries.containsKey(client))
+                        .ifPresent(Runnable::run));
+        messages.add(retries.get(client));
+    }
+
+    private void stopWaiting(RunningProcess process) {
+        waiting.remove(process);
+        retries.remove(process);
+    }
+
+    private void send(QueueEvent event) {
+        messages.add(() -> apply(event));
+    }
+
+    private void apply(QueueEvent event) {
+        if (!(event instanceof QueueEvent.Sample || event instanceof QueueEvent.Tick)) {
+            log(event);
+        }
+        finish(queue.on(event, host.now()));
+    }
+
+    private void finish(NodeQueue.Step step) {
+        step.entries().forEach(this::checkGpus);
+        recorder.append(step.entries());
+        appended = step.number();
+        step.effects().forEach(this::carryOut);
+        if (stored < appended && !isWriting && disk.mode != SimulatedDisk.Mode.HUNG) {
+            isWriting = true;
+            messages.add(() -> {
+                QueueEvent.Written written = new QueueEvent.Written(step.number(), recorder.write());
+                messages.add(() -> {
+                    isWriting = false;
+                    stored = written.isStored() ? written.step() : stored;
+                    apply(written);
+                });
+            });
+        }
+    }
+
+    private void checkGpus(JournalEntry entry) {
+        JobRecord job = entry.job();
+        if (!job.isOver() && !job.isQueued()) {
+            assertThat(isInMaintenance)
+                    .as("Guarantee 2: a start in maintenance")
+                    .isFalse();
+            assertThat(reserved)
+                    .as("Guarantee 2: a start on a reserved GPU")
+                    .noneMatch(each -> each.hasAny(job.givenGpus())
+                            && !each.user().equals(job.labels().user()));
+        }
+    }
+
+    private void carryOut(QueueEffect effect) {
+        log(effect);
+        switch (effect) {
+            case QueueEffect.Publish(JournalEntry entry) -> recorder.publish(entry);
+            case QueueEffect.Offer offer -> messages.add(() -> onOffer(offer));
+            case QueueEffect.Start start -> respond(start.lease().process(), start);
+            case QueueEffect.Dismiss(RunningProcess process) -> respond(process, null);
+            case QueueEffect.Watch(RunningProcess process) -> watched.add(process);
+            case QueueEffect.Search search ->
+                send(new QueueEvent.Found(
+                        search.number(), job(search.lease().reservation().purpose()).process));
+            case QueueEffect.Settle _ -> messages.add(recorder::settle);
+            case QueueEffect.SampleGpus _ -> messages.add(this::sample);
+            case Reply reply -> {
+                Consumer<Reply> caller = Objects.requireNonNull(calls.remove(reply.call()), "a second reply");
+                messages.add(() -> caller.accept(reply));
+            }
+        }
+    }
+
+    private boolean isLost() {
+        return hasFaults && random.nextInt(20) == 0;
+    }
+
+    private Job job(String name) {
+        return ledger.jobs.get(Integer.parseInt(name.substring("job".length())));
+    }
+
+    private List<Job> running() {
+        return ledger.select(job -> job.process != null);
+    }
+
+    private <T> Optional<T> pick(List<T> choices) {
+        return choices.isEmpty() ? Optional.empty() : Optional.of(choices.get(random.nextInt(choices.size())));
+    }
+
+    private void log(Object what) {
+        trace.accept(() -> String.format(
+                Locale.ROOT,
+                "%8.2f %s%s",
+                host.now().uptime().toMillis() / 1e3,
+                what instanceof QueueEffect ? "  -> " : "",
+                describe(what)));
+    }
+
+    private static String describe(Object what) {
+        return switch (what) {
+            case QueueEvent.Submit submit ->
+                "Submit call=%d %s %s of %s, %d GPUs, waits=%b, replaced=%s"
+                        .formatted(
+                                submit.call(),
+                                submit.labels().starter(),
+                                submit.labels().name(),
+                                submit.labels().user(),
+                                submit.request().count(),
+                                submit.waits(),
+                                submit.replaced());
+            case QueueEffect.Publish(JournalEntry(JobRecord job, Checkpoint _)) ->
+                "List %d (%s): %s"
+                        .formatted(
+                                job.number(),
+                                job.labels().name(),
+                                job.isOver()
+                                        ? job.result().describe()
+                                        : job.isQueued()
+                                                ? job.findings().waiting().describe()
+                                                : "running");
+            case QueueEffect.Start start ->
+                "Start %d on GPUs %s %s"
+                        .formatted(
+                                start.number(),
+                                start.lease().reservation().gpus(),
+                                start.lease().parts());
+            case QueueEffect.Search search -> "Search " + search.number();
+            default -> what.toString().replaceAll("RunningProcess\\[pid=(\\d+)[^]]*]", "$1");
+        };
+    }
+}

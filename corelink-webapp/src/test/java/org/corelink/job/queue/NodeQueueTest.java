@@ -1,0 +1,217 @@
+package org.corelink.job.queue;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult.Cause;
+import org.corelink.job.QueueOrder;
+import org.corelink.job.WaitReason;
+import org.corelink.job.local.RunRequest;
+import org.corelink.job.queue.QueueEffect.Outcome;
+import org.corelink.job.queue.QueueEffect.Reply;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.node.reservation.Reservations;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Waiting, reasons, reruns and restores. {@code QueueSimulationTest} covers crashes. */
+class NodeQueueTest {
+    private static final Instant BOOT = Instant.parse("2026-12-20T12:00:00Z");
+    private static final List<Gpu> GPUS = List.of(GpuAssignmentTest.gpu(0), GpuAssignmentTest.gpu(1));
+
+    private Duration uptime = Duration.ofHours(1);
+    private final TestQueue queue = new TestQueue(QueueOrder.FAIR, () -> new Moment(BOOT.plus(uptime), uptime));
+    private final Set<String> missing = new HashSet<>();
+    private List<Gpu> gpus = GPUS;
+    private List<Reservation> reserved = List.of();
+
+    private GpuRequest request(int count, GpuChoice choice) {
+        return new GpuRequest(QueueClient.runner(1_000, null), "anna", "train.py", count, choice, null, uptime, null);
+    }
+
+    private long submit(String directory, int count) {
+        return queue.add(request(count, _ -> true), directory, null);
+    }
+
+    private static RunningProcess process(long number) {
+        return new RunningProcess(number, 1_000, number);
+    }
+
+    /** Lets time pass, with a runner that responds to each offer. */
+    private void pass(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            uptime = uptime.plusSeconds(1);
+            queue.on(new QueueEvent.Sample(gpus, uptime, new Reservations(reserved), null, true));
+            queue.on(new QueueEvent.Tick());
+            while (queue.offers.poll() instanceof QueueEffect.Offer offer) {
+                queue.on(
+                        missing.contains(job(offer.number()).command().directory())
+                                ? new QueueEvent.Skip(
+                                        offer.number(),
+                                        offer.file(),
+                                        1_000,
+                                        offer.mayWait()
+                                                ? QueueEvent.Skip.Verdict.LATER
+                                                : QueueEvent.Skip.Verdict.FAILED,
+                                        "gone")
+                                : new QueueEvent.Claim(
+                                        offer.number(), offer.file(), process(offer.number()), null, false));
+            }
+        }
+    }
+
+    private JobRecord job(long number) {
+        return Objects.requireNonNull(queue.records.find(number));
+    }
+
+    private WaitReason.Kind reason(long number) {
+        pass(2);
+        return job(number).findings().waiting().kind();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 40})
+    void sweepWithoutItsDirectoriesBlocksNobodyAndFailsAfterTenMinutesInAll(int directories) {
+        for (int index = 0; index < 40; index++) {
+            missing.add("/sweep" + index % directories);
+            submit("/sweep" + index % directories, 1);
+        }
+        long other = submit("/other", 2);
+        pass(595);
+        assertThat(job(other).givenGpus()).hasSize(2);
+        assertThat(reason(40)).isEqualTo(WaitReason.Kind.FILES);
+        assertThat(queue.line()).hasSize(40);
+        pass(15);
+        assertThat(queue.records.select(JobRecord::isOver))
+                .hasSize(40)
+                .allMatch(job -> job.result().cause() == Cause.NOT_STARTED
+                        && job.command().note().equals("gone"));
+    }
+
+    @Test
+    void eachOutageGetsItsOwnTenMinutesAndTheOrderStays() {
+        IntStream.range(0, 3).forEach(_ -> submit("/sweep", 2));
+        for (long next = 1; next <= 3; next++) {
+            missing.add("/sweep");
+            queue.on(new QueueEvent.Exit(process(next - 1)));
+            pass(500);
+            missing.clear();
+            pass(5);
+            assertThat(queue.of(process(next))).isPresent();
+        }
+    }
+
+    @Test
+    void reservationIsOnlyTheReasonIfTheOtherGpusAreTooFew() {
+        Instant end = BOOT.plus(Duration.ofHours(9));
+        reserved = List.of(new Reservation(List.of(0), "ben", end, "", null, false));
+        submit("/", 1);
+        assertThat(reason(submit("/", 1))).isEqualTo(WaitReason.Kind.JOBS);
+        assertThat(job(submit("/", 2)).findings().waiting())
+                .isEqualTo(new WaitReason(WaitReason.Kind.RESERVATION, "ben", end));
+    }
+
+    @Test
+    void searchIsOnlyTheReasonBesideAFreeGpu() {
+        queue.add(request(1, gpu -> gpu.index() == 0), "/", null);
+        long picky = queue.add(request(1, gpu -> gpu.index() == 0), "/", null);
+        assertThat(reason(picky)).isEqualTo(WaitReason.Kind.SEARCH);
+        submit("/", 1);
+        assertThat(reason(picky)).isEqualTo(WaitReason.Kind.JOBS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MAINTENANCE, MAINTENANCE", "FAULT, UNAVAILABLE", "NO_DATA, UNAVAILABLE", "PROCESS, JOBS"})
+    void reasonFollowsTheGpus(Reason cause, WaitReason.Kind expected) {
+        gpus = GPUS.stream().map(gpu -> gpu.with(Availability.of(cause))).toList();
+        assertThat(reason(submit("/", 1))).isEqualTo(expected);
+    }
+
+    @Test
+    void cancellationThatIsNotStoredFailsAndTakesEffectLater() {
+        long running = submit("/", 2);
+        long queued = submit("/", 1);
+        pass(1);
+        queue.isDiskWorking = false;
+        queue.replies.clear();
+        Stream.of(queued, queued, running).forEach(number -> queue.on(new QueueEvent.Cancel(0, List.of(number))));
+        assertThat(queue.replies)
+                .map(Reply::outcome)
+                .containsExactly(Outcome.NOT_STORED, Outcome.NOT_STORED, Outcome.DONE);
+        assertThat(reason(queued)).isEqualTo(WaitReason.Kind.STORAGE);
+        queue.isDiskWorking = true;
+        pass(1);
+        assertThat(job(queued).result().cause()).isEqualTo(Cause.CANCELLED);
+    }
+
+    @Test
+    void onlyARerunByIdRepeatsAJobTwice() {
+        long old = submit("/", 1);
+        queue.replies.clear();
+        Stream.of(
+                        new QueueEvent.Replaced(old, true, true),
+                        new QueueEvent.Replaced(old, true, true),
+                        new QueueEvent.Replaced(old, false, true),
+                        new QueueEvent.Replaced(old, false, false))
+                .forEach(replaced -> queue.add(request(1, _ -> true), "/", replaced));
+        assertThat(queue.replies)
+                .map(Reply::outcome)
+                .containsExactly(Outcome.DONE, Outcome.CONFLICT, Outcome.CONFLICT, Outcome.DONE);
+        assertThat(job(old).labels().stored().rerunAs()).isEqualTo("ws1/3");
+    }
+
+    private static Lease lease(long number) {
+        return new Lease(
+                process(number),
+                RunRequest.run(process(number)),
+                List.of(),
+                null,
+                new Reservation(List.of(0), "anna", null, "train.py", null, true));
+    }
+
+    @Test
+    void restoreStartsNothingAndKeepsTheGpusOfLiveJobs() {
+        long stale = submit("/", 1);
+        queue.on(new QueueEvent.Restored(0, Map.of(77L, lease(77))));
+        assertThat(reason(submit("/", 2))).isEqualTo(WaitReason.Kind.JOBS);
+        assertThat(job(stale).result().cause()).isEqualTo(Cause.CANCELLED);
+        assertThat(queue.restart(List.of()).of(process(77))).isPresent();
+    }
+
+    @Test
+    void leaseOfAnEarlierReleaseHoldsUntilItsProcessExits() {
+        queue.restart(List.of(lease(77)));
+        long next = submit("/", 2);
+        assertThat(reason(next)).isEqualTo(WaitReason.Kind.JOBS);
+        queue.on(new QueueEvent.Exit(process(77)));
+        pass(1);
+        assertThat(job(next).givenGpus()).hasSize(2);
+    }
+
+    @Test
+    void commandThatAsksForOtherGpusReturnsItsOwn() {
+        for (int count = 1; count <= 2; count++) {
+            GpuRequest request = new GpuRequest(
+                    QueueClient.command(process(7)), "anna", "shell", count, _ -> true, null, uptime, null);
+            queue.add(request, true);
+            pass(1);
+            assertThat(queue.gpus(request)).hasSize(count);
+        }
+        assertThat(queue.records.unfinished()).isOne();
+    }
+}
