@@ -2,6 +2,7 @@ package org.corelink.shared;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,8 @@ public final class RegularFile {
 
     /** Writing to it fails immediately, as on a full disk. */
     private static final Path FULL_DEVICE = Path.of("/dev/full");
+
+    private static final int SMALL_BYTES = 2_048;
 
     private RegularFile() {}
 
@@ -44,7 +47,16 @@ public final class RegularFile {
     /** The first {@code maxBytes} of the content. */
     public static byte[] head(Path file, int maxBytes) throws IOException {
         try (InputStream in = open(file)) {
-            return in.readNBytes(maxBytes);
+            // Most of these are tiny files in /proc, for which readNBytes would allocate 16 KiB.
+            byte[] start = in.readNBytes(Math.min(maxBytes, SMALL_BYTES));
+            if (start.length < SMALL_BYTES) {
+                return start;
+            }
+            byte[] rest = in.readNBytes(maxBytes - start.length);
+            return ByteBuffer.allocate(start.length + rest.length)
+                    .put(start)
+                    .put(rest)
+                    .array();
         }
     }
 

@@ -228,7 +228,9 @@ public final class Reserving implements Feature {
 
     @Override
     public boolean needsNewestReadings() {
-        return queue.filter(runs -> runs.snapshot().waiting() > 0).isPresent();
+        return queue.map(QueueServer::snapshot)
+                .filter(runs -> runs.waiting() > 0 && !runs.holdsAllGpus())
+                .isPresent();
     }
 
     @Override

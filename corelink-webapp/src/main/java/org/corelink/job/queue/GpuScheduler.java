@@ -82,21 +82,13 @@ final class GpuScheduler {
     }
 
     /** The order as it is now. Sorting is left to the reader, because most versions are never read. */
-    Supplier<List<GpuRequest>> line(List<QueueJob> queued, List<Lease> held) {
+    Supplier<List<GpuRequest>> line(List<GpuRequest> waiting, List<Lease> held) {
         Turns turns = turns(held);
         List<GpuRequest> first = collecting.stream()
                 .filter(job -> job.phase instanceof Phase.Waiting)
                 .map(job -> job.request)
                 .toList();
-        List<GpuRequest> rest = new ArrayList<>(queued.size());
-        notCollecting(queued).forEach(job -> rest.add(job.request));
-        return () -> turns.sort(first, rest, request -> request);
-    }
-
-    private List<QueueJob> notCollecting(List<QueueJob> queued) {
-        return collecting.isEmpty()
-                ? queued
-                : queued.stream().filter(job -> !collecting.contains(job)).toList();
+        return () -> turns.sort(first, waiting, request -> request);
     }
 
     /** A user holds the GPUs of {@code corelink run}, and others on which they have a job. */
@@ -120,7 +112,7 @@ final class GpuScheduler {
         return new Turns(order, counts, List.copyOf(served));
     }
 
-    private List<Gpu> unheld(List<Lease> held) {
+    List<Gpu> unheld(List<Lease> held) {
         List<Gpu> left = new ArrayList<>(parts);
         left.removeIf(gpu -> isOutdated(gpu.index()));
         held.forEach(lease -> left.removeIf(lease::has));
@@ -134,7 +126,7 @@ final class GpuScheduler {
      * @param isAbsent whether its command has yet to reconnect, and to say which GPUs it can use
      */
     Map<QueueJob, List<Gpu>> assign(
-            List<QueueJob> queued,
+            Supplier<List<QueueJob>> queued,
             List<Lease> held,
             Predicate<QueueJob> isReady,
             Predicate<QueueJob> isAbsent,
@@ -146,7 +138,7 @@ final class GpuScheduler {
             return given;
         }
         Set<List<Object>> unsatisfied = new HashSet<>();
-        for (QueueJob job : turns(held).sort(collecting, notCollecting(queued), each -> each.request)) {
+        for (QueueJob job : turns(held).sort(collecting, queued.get(), each -> each.request)) {
             if (left.isEmpty()) {
                 break;
             }
@@ -239,8 +231,7 @@ final class GpuScheduler {
         }
         List<Gpu> free =
                 unheld(held).stream().filter(gpu -> isUsable(gpu, request)).toList();
-        boolean isPicky = free.size() >= request.count()
-                && suitable(free, choice::accepts).size() < request.count();
+        boolean isPicky = free.size() >= request.count() && !free.stream().allMatch(choice::accepts);
         return working.stream()
                 .flatMap(gpu -> sample.reserved().on(gpu.index()).stream())
                 .filter(each -> !each.job() && !each.user().equals(request.user()))

@@ -3,18 +3,14 @@ package org.corelink.job.queue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
@@ -22,7 +18,6 @@ import org.corelink.job.JobResult.Cause;
 import org.corelink.job.JobState;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.QueueOrder;
-import org.corelink.job.WaitReason;
 import org.corelink.job.local.JobNumbers;
 import org.corelink.job.local.JournalEntry;
 import org.corelink.job.local.StoredRequest;
@@ -51,11 +46,6 @@ public final class NodeQueue {
     /** How long a client can keep others waiting, as when its file server hangs. */
     private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long jobs keep their turn while their client isn't connected. A command may be blocked on its terminal. */
-    private static final Duration RUNNER_TIMEOUT = Duration.ofSeconds(20);
-
-    private static final Duration COMMAND_TIMEOUT = Duration.ofMinutes(2);
-
     /** How long the search for a job's remaining processes waits for a sample of its GPUs. Without a limit, a lost GPU would block reboots. */
     private static final Duration SAMPLE_TIMEOUT = Duration.ofMinutes(1);
 
@@ -64,11 +54,14 @@ public final class NodeQueue {
     /** How long {@code --no-wait} waits for GPUs that were just returned. */
     private static final Duration NO_WAIT_TIMEOUT = Duration.ofSeconds(7);
 
+    /** How often the reasons of all queued jobs are checked. */
+    private static final Duration REVIEW = Duration.ofSeconds(2);
+
     /** Setting the clock by less moves no times. */
     private static final Duration CLOCK_STEP = Duration.ofSeconds(5);
 
     private final Map<Long, QueueJob> jobs = new LinkedHashMap<>();
-    private final Map<QueueClient, ClientState> clients = new HashMap<>();
+    private final QueueClients clients = new QueueClients();
     private final Confirmations confirmations = new Confirmations();
     private final Obstacles obstacles = new Obstacles(jobs.values());
     private final List<QueueEffect> effects = new ArrayList<>();
@@ -78,13 +71,11 @@ public final class NodeQueue {
     private final LongFunction<@Nullable JobRecord> records;
 
     private Moment now = new Moment(Instant.EPOCH, Duration.ZERO);
+    private Duration nextReview = Duration.ZERO;
     private boolean isSampleRequested;
 
     /** @param number what {@link QueueEvent.Written} names once these entries are stored */
     public record Step(long number, List<JournalEntry> entries, List<QueueEffect> effects) {}
-
-    /** @param wasSeen whether it has ever been connected to this server */
-    private record ClientState(QueueEvent.Contact contact, Duration since, boolean wasSeen) {}
 
     /** @param records finds the listed record of a job */
     public NodeQueue(QueueOrder order, String boot, JobNumbers numbers, LongFunction<@Nullable JobRecord> records) {
@@ -100,10 +91,7 @@ public final class NodeQueue {
         former.servedUsers().forEach(scheduler::onStart);
         former.jobs(now).forEach(job -> jobs.put(job.number, job));
         for (QueueJob job : List.copyOf(jobs.values())) {
-            clients.put(
-                    job.client(),
-                    new ClientState(
-                            new QueueEvent.Contact(job.client(), Presence.DISCONNECTED, ""), now.uptime(), false));
+            clients.update(new QueueEvent.Contact(job.client(), Presence.DISCONNECTED, ""), now);
             if (job.phase instanceof Phase.Running(Lease lease)) {
                 run(job, lease);
             } else if (job.phase instanceof Phase.Ended(JobRecord record)) {
@@ -148,8 +136,7 @@ public final class NodeQueue {
 
     private Step finishStep() {
         assignGpus();
-        select(job -> !(job.phase instanceof Phase.Waiting) || job.impatient != null)
-                .forEach(this::advance);
+        active().forEach(this::advance);
         if (!isSampleRequested && scheduler.isOutdated()) {
             isSampleRequested = true;
             effects.addFirst(new QueueEffect.SampleGpus());
@@ -161,7 +148,7 @@ public final class NodeQueue {
 
     private void submit(QueueEvent.Submit submit) {
         QueueClient client = submit.request().client();
-        if (client.isCommand() || !clients.containsKey(client)) {
+        if (client.isCommand() || !clients.knows(client)) {
             onContact(new QueueEvent.Contact(client, Presence.CONNECTED, ""));
         }
         List<QueueJob> known = select(job -> client.isCommand()
@@ -222,7 +209,7 @@ public final class NodeQueue {
         obstacles.onSubmit(job);
         // A job that won't wait gets no record unless it starts.
         if (submit.waits()) {
-            confirmations.write(job, job.queued(boot, null, now), () -> show(job, new HashMap<>()), now);
+            confirmations.write(job, job.queued(boot, null, now), () -> show(job, reasons()), now);
         }
         if (submit.replaced() != null) {
             replaceBy(job);
@@ -318,14 +305,13 @@ public final class NodeQueue {
     }
 
     private void assignGpus() {
-        List<QueueJob> queued = queued();
         Map<QueueJob, List<Gpu>> given = scheduler.assign(
-                queued,
+                this::queued,
                 held(),
-                job -> !confirmations.isFailing() && job.obstacle() == null && isExpected(job.client()),
-                job -> job.client().isCommand() && !isConnected(job.client()),
+                job -> !confirmations.isFailing() && job.obstacle() == null && clients.isExpected(job.client(), now),
+                job -> job.client().isCommand() && !clients.isConnected(job.client()),
                 now);
-        for (QueueJob job : queued) {
+        for (QueueJob job : active()) {
             if (job.phase instanceof Phase.Offered && !given.containsKey(job)) {
                 job.phase = Phase.READY;
             }
@@ -341,7 +327,7 @@ public final class NodeQueue {
             drop(job, result(Cause.CANCELLED, JobState.STOPPED), "");
         } else if (job.phase instanceof Phase.Offered(List<Gpu> gpus, Duration deadline)
                 && deadline == null
-                && isConnected(job.client())) {
+                && clients.isConnected(job.client())) {
             job.phase = new Phase.Offered(gpus, now.after(CLAIM_TIMEOUT));
             effects.add(new QueueEffect.Offer(job.number, job.client(), job.command.file(), true));
         } else if (job.phase instanceof Phase.Exited(Lease lease, Duration time, boolean isSearching) && !isSearching) {
@@ -381,7 +367,7 @@ public final class NodeQueue {
             if (job.obstacle() != null) {
                 obstacles.onResponse(job, true, now);
                 assignGpus();
-                effects.addAll(obstacles.retry(this::isConnected, now));
+                effects.addAll(obstacles.retry(clients::isConnected, now));
             }
             if (job.phase instanceof Phase.Offered offered) {
                 start(job, job.request.on(offered.gpus(), process, now), claim);
@@ -443,13 +429,13 @@ public final class NodeQueue {
                             case FAILED, LATER -> result(Cause.NOT_STARTED, JobState.FAILED);
                         },
                         skip.note()));
-        effects.addAll(obstacles.retry(this::isConnected, now));
+        effects.addAll(obstacles.retry(clients::isConnected, now));
     }
 
     private void cancel(QueueEvent.Cancel cancel) {
         List<Long> cancelled = new ArrayList<>();
         for (long number : new LinkedHashSet<>(cancel.numbers())) {
-            if (jobs.get(number) instanceof QueueJob job && job.process == null) {
+            if (jobs.get(number) instanceof QueueJob job && !job.hasStarted()) {
                 cancel(job, "");
                 cancelled.add(number);
             }
@@ -514,14 +500,7 @@ public final class NodeQueue {
 
     private void onContact(QueueEvent.Contact contact) {
         QueueClient client = contact.client();
-        ClientState before = clients.get(client);
-        boolean wasSeen = contact.presence() == Presence.CONNECTED || (before != null && before.wasSeen);
-        clients.put(
-                client,
-                new ClientState(
-                        contact,
-                        before != null && before.contact.presence() == contact.presence() ? before.since : now.uptime(),
-                        wasSeen));
+        boolean wasSeen = clients.update(contact, now);
         for (QueueJob job : select(each -> each.client().equals(client))) {
             if (contact.presence() == Presence.GONE) {
                 onGone(job, wasSeen);
@@ -550,20 +529,6 @@ public final class NodeQueue {
                             : JobResult.unknown(time(), time()),
                     "");
         }
-    }
-
-    private boolean isConnected(QueueClient client) {
-        return clients.get(client) instanceof ClientState state && state.contact.presence() == Presence.CONNECTED;
-    }
-
-    private boolean isExpected(QueueClient client) {
-        return clients.get(client) instanceof ClientState state
-                && switch (state.contact.presence()) {
-                    case CONNECTED -> true;
-                    case DISCONNECTED ->
-                        !now.hasReached(state.since.plus(client.isCommand() ? COMMAND_TIMEOUT : RUNNER_TIMEOUT));
-                    case SUSPENDED, GONE -> false;
-                };
     }
 
     private void onExit(RunningProcess process) {
@@ -634,11 +599,15 @@ public final class NodeQueue {
 
     private void tick() {
         confirmations.tick(now);
-        List.copyOf(jobs.values()).forEach(this::expire);
-        effects.addAll(obstacles.retry(this::isConnected, now));
-        clients.keySet().retainAll(jobs.values().stream().map(QueueJob::client).collect(Collectors.toSet()));
+        select(job -> !(job.phase instanceof Phase.Waiting) || job.request.end() != null)
+                .forEach(this::expire);
+        effects.addAll(obstacles.retry(clients::isConnected, now));
         isSampleRequested = false;
-        showReasons();
+        if (now.hasReached(nextReview)) {
+            nextReview = now.after(REVIEW);
+            clients.retainThoseOf(jobs.values());
+            showReasons();
+        }
     }
 
     private void expire(QueueJob job) {
@@ -667,32 +636,18 @@ public final class NodeQueue {
         }
     }
 
+    private WaitReasons reasons() {
+        return new WaitReasons(scheduler, clients, held(), confirmations.isFailing(), now);
+    }
+
     private void showReasons() {
-        Map<List<Object>, WaitReason> reasons = new HashMap<>();
+        WaitReasons reasons = reasons();
         select(job -> job.shown != null && job.process == null).forEach(job -> show(job, reasons));
     }
 
-    /** Lists a job that hasn't started, if its reason is new. {@code reasons} saves repeating the work for equal requests. */
-    private void show(QueueJob job, Map<List<Object>, WaitReason> reasons) {
-        QueueJob.Shown shown;
-        if (confirmations.isFailing()) {
-            shown = QueueJob.Shown.of(WaitReason.Kind.STORAGE, "");
-        } else if (job.obstacle() instanceof Obstacle obstacle) {
-            shown = QueueJob.Shown.of(
-                    obstacle.isSilent() ? WaitReason.Kind.CLIENT : WaitReason.Kind.FILES, obstacle.note());
-        } else if (clients.get(job.client()) instanceof ClientState state
-                && (!isExpected(job.client()) || !state.contact.note().isEmpty())) {
-            shown = QueueJob.Shown.of(WaitReason.Kind.CLIENT, state.contact.note());
-        } else if (job.request.isAfter(scheduler.sample().reboot())) {
-            shown = QueueJob.Shown.of(WaitReason.Kind.REBOOT, "");
-        } else if (job.phase instanceof Phase.Waiting && scheduler.sample().isOpen()) {
-            shown = new QueueJob.Shown(
-                    reasons.computeIfAbsent(
-                            GpuScheduler.kind(job.request), _ -> scheduler.explain(job.request, held())),
-                    "");
-        } else {
-            shown = QueueJob.Shown.of(WaitReason.Kind.JOBS, "");
-        }
+    /** Lists a job that hasn't started, if its reason is new. */
+    private void show(QueueJob job, WaitReasons reasons) {
+        QueueJob.Shown shown = reasons.of(job);
         if (!shown.equals(job.shown)) {
             job.shown = shown;
             effects.add(new QueueEffect.Publish(job.queued(boot, shown, now)));
@@ -700,38 +655,7 @@ public final class NodeQueue {
     }
 
     public QueueSnapshot snapshot() {
-        List<Lease> leases = new ArrayList<>();
-        Set<Long> starting = new HashSet<>();
-        Map<QueueClient, String> users = new HashMap<>();
-        Set<QueueClient> busy = new HashSet<>();
-        List<QueueJob> waiting = select(job -> job.phase instanceof Phase.Waiting);
-        for (QueueJob job : jobs.values()) {
-            if (job.phase instanceof Phase.Holding holding && !(holding instanceof Phase.Finishing)) {
-                leases.add(holding.lease());
-            }
-            if (job.phase instanceof Phase.Offered || job.phase instanceof Phase.Starting) {
-                starting.add(job.number);
-            }
-            if (job.phase instanceof Phase.Queued
-                    || job.phase instanceof Phase.Starting
-                    || job.phase instanceof Phase.Cancelled) {
-                users.putIfAbsent(job.client(), job.labels.user());
-            } else {
-                busy.add(job.client());
-            }
-        }
-        Map<QueueClient, QueueEvent.Contact> contacts = users.keySet().stream()
-                .collect(Collectors.toUnmodifiableMap(
-                        client -> client, client -> Objects.requireNonNull(clients.get(client)).contact));
-        return new QueueSnapshot(
-                List.copyOf(leases),
-                waiting.size(),
-                Set.copyOf(starting),
-                contacts,
-                Map.copyOf(users),
-                Set.copyOf(busy),
-                confirmations.isFailing(),
-                scheduler.line(waiting, leases));
+        return QueueSnapshot.of(jobs.values(), clients::contact, confirmations.isFailing(), scheduler);
     }
 
     /** The user's queued jobs that were submitted with another version of this one's script. */
@@ -745,9 +669,21 @@ public final class NodeQueue {
     }
 
     private List<Lease> held() {
-        return select(job -> job.phase instanceof Phase.Holding).stream()
+        return active().stream()
+                .filter(job -> job.phase instanceof Phase.Holding)
                 .map(job -> ((Phase.Holding) job.phase).lease())
                 .toList();
+    }
+
+    /** The few jobs that do more than wait. Each step needs them, among thousands. */
+    private List<QueueJob> active() {
+        List<QueueJob> found = new ArrayList<>();
+        for (QueueJob job : jobs.values()) {
+            if (!(job.phase instanceof Phase.Waiting) || job.impatient != null) {
+                found.add(job);
+            }
+        }
+        return found;
     }
 
     private List<QueueJob> queued() {

@@ -12,11 +12,19 @@ public final class QueueClock {
     /** From {@link System#nanoTime} to the uptime. It grows in a suspend. */
     private static final AtomicLong OFFSET = new AtomicLong(Long.MIN_VALUE);
 
+    private static final long READ_MILLIS = 100;
+
+    /** By the wall clock, which also moves in a suspend. */
+    private static final AtomicLong LAST_READ = new AtomicLong();
+
     private QueueClock() {}
 
     public static Moment now() {
-        long uptime = Uptime.now().toNanos();
-        long nanos = System.nanoTime();
-        return new Moment(Instant.now(), Duration.ofNanos(nanos + OFFSET.accumulateAndGet(uptime - nanos, Math::max)));
+        Instant time = Instant.now();
+        if (Math.abs(time.toEpochMilli() - LAST_READ.get()) > READ_MILLIS) {
+            OFFSET.accumulateAndGet(Uptime.now().toNanos() - System.nanoTime(), Math::max);
+            LAST_READ.set(time.toEpochMilli());
+        }
+        return new Moment(time, Duration.ofNanos(System.nanoTime() + OFFSET.get()));
     }
 }

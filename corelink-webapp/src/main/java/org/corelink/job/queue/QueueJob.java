@@ -182,6 +182,10 @@ final class QueueJob {
         return process == null && (phase instanceof Phase.Queued || phase instanceof Phase.Starting);
     }
 
+    boolean hasStarted() {
+        return process != null || (phase instanceof Phase.Ended(JobRecord record) && record.start() != null);
+    }
+
     /** Only the owner knows the name of a job's file. */
     boolean isNamedBy(long uid, String file) {
         return client().uid() == uid

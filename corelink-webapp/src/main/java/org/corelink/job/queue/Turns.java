@@ -17,10 +17,11 @@ import org.corelink.job.QueueOrder;
  */
 record Turns(QueueOrder order, Map<String, Integer> held, List<String> served) {
     /** The jobs of {@code first} stay in front. */
-    <T> List<T> sort(Collection<T> first, List<T> rest, Function<T, GpuRequest> request) {
+    <T> List<T> sort(Collection<T> first, List<T> jobs, Function<T, GpuRequest> request) {
         Map<String, Integer> gpus = new HashMap<>(held);
         first.stream().map(request).forEach(each -> gpus.merge(each.user(), each.count(), Integer::sum));
-        List<T> byAge = new ArrayList<>(rest);
+        List<T> byAge = new ArrayList<>(jobs);
+        first.forEach(byAge::remove);
         byAge.sort(Comparator.comparing(job -> request.apply(job).since()));
         List<T> all = new ArrayList<>(first);
         all.addAll(order.sort(

@@ -296,7 +296,10 @@ public final class QueueServer implements AutoCloseable {
 
         private void carryOut(QueueEffect effect) {
             switch (effect) {
-                case QueueEffect.Publish(JournalEntry entry) -> recorder.publish(entry);
+                case QueueEffect.Publish(JournalEntry entry) -> {
+                    recorder.publish(entry);
+                    isUnpublished = true;
+                }
                 case QueueEffect.Offer offer
                 when offer.client().isCommand() ->
                     inBackground("Asking other schedulers", () -> {
@@ -318,7 +321,11 @@ public final class QueueServer implements AutoCloseable {
                                     number,
                                     programs.successor(lease, gpus, waiting).orElse(null))));
                 }
-                case QueueEffect.Settle _ -> inBackground("Recording a result", recorder::settle);
+                case QueueEffect.Settle _ ->
+                    inBackground("Recording a result", () -> {
+                        recorder.settle();
+                        var _ = recorder.store();
+                    });
                 case QueueEffect.SampleGpus _ -> node.sampleGpus.run();
                 case Reply _ -> {}
             }

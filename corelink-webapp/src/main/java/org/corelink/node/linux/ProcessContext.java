@@ -50,7 +50,10 @@ public record ProcessContext(String sandbox, String group, Set<String> groups, S
 
     private static String sandbox(LinuxProcess process, ProcStatus status, String cgroups) {
         List<String> mount =
-                KernelText.words(KernelText.readShort(process.directory().resolve("mountinfo")));
+                KernelText.words(KernelText.readShort(process.directory().resolve("mountinfo"))
+                        .lines()
+                        .findFirst()
+                        .orElse(""));
         return mount.size() < MOUNT_FIELDS
                 ? ""
                 : List.of(

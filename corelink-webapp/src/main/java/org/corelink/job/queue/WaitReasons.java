@@ -1,0 +1,49 @@
+package org.corelink.job.queue;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.corelink.job.WaitReason;
+import org.corelink.job.WaitReason.Kind;
+import org.corelink.job.queue.Phase.Obstacle;
+import org.corelink.job.queue.QueueJob.Shown;
+
+/** Why jobs wait at one moment. It asks the scheduler once for all equal requests. */
+final class WaitReasons {
+    private final Map<List<Object>, WaitReason> known = new HashMap<>();
+    private final GpuScheduler scheduler;
+    private final QueueClients clients;
+    private final List<Lease> held;
+    private final boolean isStorageFailing;
+    private final Moment now;
+
+    WaitReasons(GpuScheduler scheduler, QueueClients clients, List<Lease> held, boolean isStorageFailing, Moment now) {
+        this.scheduler = scheduler;
+        this.clients = clients;
+        this.held = held;
+        this.isStorageFailing = isStorageFailing;
+        this.now = now;
+    }
+
+    Shown of(QueueJob job) {
+        if (isStorageFailing) {
+            return Shown.of(Kind.STORAGE, "");
+        }
+        if (job.obstacle() instanceof Obstacle obstacle) {
+            return Shown.of(obstacle.isSilent() ? Kind.CLIENT : Kind.FILES, obstacle.note());
+        }
+        if (!(job.phase instanceof Phase.Waiting) || !scheduler.sample().isOpen()) {
+            return Shown.of(job.phase instanceof Phase.Cancelled ? Kind.CLIENT : Kind.JOBS, "");
+        }
+        String note = clients.contact(job.client()).note();
+        if (!note.isEmpty() || !clients.isExpected(job.client(), now)) {
+            return Shown.of(Kind.CLIENT, note);
+        }
+        return job.request.isAfter(scheduler.sample().reboot())
+                ? Shown.of(Kind.REBOOT, "")
+                : new Shown(
+                        known.computeIfAbsent(
+                                GpuScheduler.kind(job.request), _ -> scheduler.explain(job.request, held)),
+                        "");
+    }
+}
