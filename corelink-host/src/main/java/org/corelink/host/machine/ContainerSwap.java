@@ -34,6 +34,8 @@ public final class ContainerSwap implements AutoCloseable {
     }
 
     /**
+     * Starts the new container, and brings the old one back if that fails.
+     *
      * @param replaced the container that may make way. Docker refuses if another one has taken the name since
      * @param proxies variables as {@code NAME=value}, in place of this process's proxy variables; empty to use those
      */

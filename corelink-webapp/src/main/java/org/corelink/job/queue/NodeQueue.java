@@ -74,7 +74,7 @@ public final class NodeQueue {
     private Duration nextReview = Duration.ZERO;
     private boolean isSampleRequested;
 
-    /** @param number what {@link QueueEvent.Written} names once these entries are stored */
+    /** The result of an event. {@link QueueEvent.Written} names its number once the entries are stored. */
     public record Step(long number, List<JournalEntry> entries, List<QueueEffect> effects) {}
 
     /** @param records finds the listed record of a job */
@@ -262,7 +262,8 @@ public final class NodeQueue {
     }
 
     private boolean isCancellable(long number) {
-        return jobs.get(number) instanceof QueueJob job && job.isCancellable();
+        QueueJob job = jobs.get(number);
+        return job != null && job.isCancellable();
     }
 
     private boolean isReplaceable(long number, boolean isOnce) {
@@ -275,7 +276,8 @@ public final class NodeQueue {
 
     /** The record of a job that is over, even if it isn't stored yet. */
     private Optional<JobRecord> lastRecord(long number) {
-        return jobs.get(number) instanceof QueueJob job && job.phase instanceof Phase.Ended(JobRecord record)
+        QueueJob job = jobs.get(number);
+        return job != null && job.phase instanceof Phase.Ended(JobRecord record)
                 ? Optional.of(record)
                 : Optional.ofNullable(records.apply(number)).filter(JobRecord::isOver);
     }
@@ -322,7 +324,7 @@ public final class NodeQueue {
 
     /** Takes the steps that need no event of their own. */
     private void advance(QueueJob job) {
-        if (job.impatient instanceof QueueJob.Call call && isHopeless(job, call)) {
+        if (job.impatient != null && isHopeless(job, job.impatient)) {
             endCall(job, confirmations.isFailing() ? Outcome.NOT_STORED : Outcome.NONE_FREE);
             drop(job, result(Cause.CANCELLED, JobState.STOPPED), "");
         } else if (job.phase instanceof Phase.Offered(List<Gpu> gpus, Duration deadline)
@@ -435,7 +437,8 @@ public final class NodeQueue {
     private void cancel(QueueEvent.Cancel cancel) {
         List<Long> cancelled = new ArrayList<>();
         for (long number : new LinkedHashSet<>(cancel.numbers())) {
-            if (jobs.get(number) instanceof QueueJob job && !job.hasStarted()) {
+            QueueJob job = jobs.get(number);
+            if (job != null && !job.hasStarted()) {
                 cancel(job, "");
                 cancelled.add(number);
             }
@@ -507,7 +510,7 @@ public final class NodeQueue {
             } else if (job.phase instanceof Phase.Offered) {
                 // The offer went to another connection.
                 job.phase = Phase.READY;
-            } else if (job.obstacle() instanceof Obstacle obstacle) {
+            } else if (job.phase instanceof Phase.Waiting(Obstacle obstacle) && obstacle != null) {
                 job.phase = new Phase.Waiting(obstacle.retriedAt(now.uptime()));
             }
         }
@@ -543,7 +546,8 @@ public final class NodeQueue {
     }
 
     private void onFound(QueueEvent.Found found) {
-        if (jobs.get(found.number()) instanceof QueueJob job && job.phase instanceof Phase.Exited exited) {
+        QueueJob job = jobs.get(found.number());
+        if (job != null && job.phase instanceof Phase.Exited exited) {
             if (found.successor() != null) {
                 run(job, exited.lease().continuedBy(found.successor()));
             } else if (job.number < 0) {
@@ -660,10 +664,10 @@ public final class NodeQueue {
 
     /** The user's queued jobs that were submitted with another version of this one's script. */
     public int countOutdatedBy(StoredRequest newest) {
-        return select(job -> job.stored instanceof StoredRequest other
-                        && !other.checksum().equals(newest.checksum())
-                        && other.uid() == newest.uid()
-                        && other.script().equals(newest.script())
+        return select(job -> job.stored != null
+                        && !job.stored.checksum().equals(newest.checksum())
+                        && job.stored.uid() == newest.uid()
+                        && job.stored.script().equals(newest.script())
                         && job.phase instanceof Phase.Queued)
                 .size();
     }
@@ -706,8 +710,8 @@ public final class NodeQueue {
     }
 
     private void endCall(QueueJob job, Outcome outcome) {
-        if (job.impatient instanceof QueueJob.Call call) {
-            reply(call.id(), outcome, outcome == Outcome.DONE ? List.of(job.number) : List.of());
+        if (job.impatient != null) {
+            reply(job.impatient.id(), outcome, outcome == Outcome.DONE ? List.of(job.number) : List.of());
             job.impatient = null;
         }
     }

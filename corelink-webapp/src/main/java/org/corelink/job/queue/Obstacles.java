@@ -75,8 +75,8 @@ record Obstacles(Collection<QueueJob> jobs) {
     /** The tries that are due, those that have waited longest first. */
     List<QueueEffect.Offer> retry(Predicate<QueueClient> isConnected, Moment now) {
         List<QueueJob> due = jobs.stream()
-                .filter(job -> job.obstacle() instanceof Obstacle obstacle
-                        && now.hasReached(obstacle.retry())
+                .filter(job -> job.obstacle() != null
+                        && now.hasReached(job.obstacle().retry())
                         && isConnected.test(job.client()))
                 .sorted(Comparator.comparing(
                         job -> Objects.requireNonNull(job.obstacle()).retry()))
@@ -84,7 +84,8 @@ record Obstacles(Collection<QueueJob> jobs) {
         List<QueueEffect.Offer> offers = new ArrayList<>();
         for (QueueJob job : due) {
             Obstacle obstacle = Objects.requireNonNull(job.obstacle());
-            if (offers.size() < MAX_TRIES_PER_TICK && now.hasReached(obstacle.retry())) {
+            if (offers.size() < MAX_TRIES_PER_TICK
+                    && now.hasReached(job.obstacle().retry())) {
                 offers.add(new QueueEffect.Offer(job.number, job.client(), job.command.file(), mayWait(obstacle, now)));
                 retryAt(job, obstacle.isSilent(), now.after(RETRY_AFTER_SILENCE));
             }
@@ -99,8 +100,8 @@ record Obstacles(Collection<QueueJob> jobs) {
     private Stream<QueueJob> blocked(QueueJob job, boolean isSilent) {
         List<Object> key = job.obstacleKey(isSilent);
         return jobs.stream()
-                .filter(other -> other.obstacle() instanceof Obstacle obstacle
-                        && obstacle.isSilent() == isSilent
+                .filter(other -> other.obstacle() != null
+                        && other.obstacle().isSilent() == isSilent
                         && other.obstacleKey(isSilent).equals(key));
     }
 

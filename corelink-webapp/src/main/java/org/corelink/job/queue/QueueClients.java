@@ -42,11 +42,13 @@ final class QueueClients {
     }
 
     boolean isConnected(QueueClient client) {
-        return clients.get(client) instanceof ClientState state && state.contact.presence() == Presence.CONNECTED;
+        ClientState state = clients.get(client);
+        return state != null && state.contact.presence() == Presence.CONNECTED;
     }
 
     boolean isExpected(QueueClient client, Moment now) {
-        return clients.get(client) instanceof ClientState state
+        ClientState state = clients.get(client);
+        return state != null
                 && switch (state.contact.presence()) {
                     case CONNECTED -> true;
                     case DISCONNECTED ->

@@ -33,6 +33,8 @@ public sealed interface QueueEvent {
             implements QueueEvent {}
 
     /**
+     * The job that a submission reruns.
+     *
      * @param isQueued whether it must still be queued, and is cancelled. Otherwise, it must be over
      * @param isOnce whether it must have no rerun yet
      */

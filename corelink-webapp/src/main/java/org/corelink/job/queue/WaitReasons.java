@@ -29,7 +29,8 @@ final class WaitReasons {
         if (isStorageFailing) {
             return Shown.of(Kind.STORAGE, "");
         }
-        if (job.obstacle() instanceof Obstacle obstacle) {
+        Obstacle obstacle = job.obstacle();
+        if (obstacle != null) {
             return Shown.of(obstacle.isSilent() ? Kind.CLIENT : Kind.FILES, obstacle.note());
         }
         if (!(job.phase instanceof Phase.Waiting) || !scheduler.sample().isOpen()) {

@@ -158,7 +158,8 @@ public final class QueueServer implements AutoCloseable {
     }
 
     private boolean isOpen(Moment now) {
-        return !isRestoring && opening instanceof Duration time && now.uptime().compareTo(time) >= 0;
+        Duration time = opening;
+        return !isRestoring && time != null && now.uptime().compareTo(time) >= 0;
     }
 
     public RunMessages messages() {

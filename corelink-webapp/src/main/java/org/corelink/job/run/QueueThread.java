@@ -3,6 +3,7 @@ package org.corelink.job.run;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -172,8 +173,8 @@ final class QueueThread {
         snapshot = queue.snapshot();
         listener.onStep(before, step.effects());
         for (QueueEffect effect : step.effects()) {
-            if (effect instanceof Reply reply && calls.get(reply.call()) instanceof CompletableFuture<Reply> call) {
-                call.complete(reply);
+            if (effect instanceof Reply reply) {
+                Optional.ofNullable(calls.get(reply.call())).ifPresent(call -> call.complete(reply));
             }
         }
     }

@@ -128,12 +128,13 @@ public final class RunService {
         RunConnection run = new RunConnection(question, job, search, new LineChannel(connection.handOver()));
         Reply reply = queue.submit(run);
         QueueSnapshot snapshot = queue.snapshot();
+        Integer position = snapshot.positions().get(run.request.client());
         if (reply.outcome() != Outcome.DONE) {
             run.say(reply.outcome() == Outcome.NONE_FREE ? admission.details(question, job, search) : List.of());
             queue.refuse(run, messages.refusal(reply.outcome()));
         } else if (run.isDetached()) {
             run.sendId(messages.id(reply.numbers().getFirst()));
-        } else if (isNew && snapshot.positions().get(run.request.client()) instanceof Integer position) {
+        } else if (isNew && position != null) {
             run.report(position, snapshot.isStorageFailing(), messages);
             run.say(admission.details(question, job, search));
         }

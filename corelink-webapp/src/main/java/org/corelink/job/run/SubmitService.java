@@ -127,7 +127,8 @@ record SubmitService(
     }
 
     private boolean isQueued(long number) {
-        return records.find(number) instanceof JobRecord job && job.isQueued();
+        JobRecord job = records.find(number);
+        return job != null && job.isQueued();
     }
 
     private static List<String> notes(StoredRequest stored, int outdated, RunQuestion question, String obstacle) {

@@ -32,7 +32,8 @@ public final class SleepLock implements Feature {
 
     @Override
     public void look(ClusterView view, Moment now) {
-        if (!(holder instanceof Thread thread && thread.isAlive()) && hasJob.getAsBoolean()) {
+        Thread thread = holder;
+        if ((thread == null || !thread.isAlive()) && hasJob.getAsBoolean()) {
             holder = Thread.ofPlatform().daemon().name("sleep-lock").start(this::run);
         }
     }

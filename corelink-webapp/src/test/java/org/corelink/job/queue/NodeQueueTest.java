@@ -58,7 +58,8 @@ class NodeQueueTest {
             uptime = uptime.plusSeconds(1);
             queue.on(new QueueEvent.Sample(gpus, uptime, new Reservations(reserved), null, true));
             queue.on(new QueueEvent.Tick());
-            while (queue.offers.poll() instanceof QueueEffect.Offer offer) {
+            while (!queue.offers.isEmpty()) {
+                QueueEffect.Offer offer = queue.offers.remove();
                 queue.on(
                         missing.contains(job(offer.number()).command().directory())
                                 ? new QueueEvent.Skip(
