@@ -136,6 +136,14 @@ class QueueStorageIT {
     }
 
     @Test
+    void secondRerunOfAnIdNamesTheFirst() throws Exception {
+        String id = node.submit(BEN, "true");
+        String rerun = "corelink wait $(corelink rerun " + id + " 2>said) >/dev/null; cat said";
+        assertThat(node.as(BEN, "corelink wait " + id + "; " + rerun)).doesNotContain("already rerun");
+        assertThat(node.as(BEN, rerun)).contains(id + " was already rerun as ");
+    }
+
+    @Test
     void jobBehindAReservationSaysWhose() throws Exception {
         asRoot("corelink wait $(corelink run -d true) && corelink reserve --gpu 0 --for 2h");
         try {

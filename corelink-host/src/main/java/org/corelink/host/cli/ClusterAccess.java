@@ -268,7 +268,11 @@ final class ClusterAccess {
                 .orElse(
                         isContainerRunning
                                 ? "Its container is running. To see the log: " + host.command() + " logs"
-                                : "If it uses another port, add --port N. To start it: " + host.command() + " serve");
+                                : "If it uses another port, add --port N. To start it: " + startCommand());
+    }
+
+    private String startCommand() {
+        return DataFolder.isServiceInstalled(host) ? "sudo systemctl start corelink" : host.command() + " serve";
     }
 
     /** The port of CoreLink's container; empty if it does not run. */

@@ -211,7 +211,7 @@ final class GpuScheduler {
     }
 
     /** What would keep the request waiting even if all other jobs were over, or else why it leaves free GPUs unused. */
-    WaitReason explain(GpuRequest request, List<Lease> held) {
+    WaitReason explain(GpuRequest request, List<Gpu> unassigned) {
         GpuChoice choice = request.choice();
         if (parts.stream().anyMatch(gpu -> choice.availability(gpu).has(Reason.MAINTENANCE))) {
             return WaitReason.of(WaitReason.Kind.MAINTENANCE);
@@ -230,7 +230,7 @@ final class GpuScheduler {
             return WaitReason.of(WaitReason.Kind.UNAVAILABLE);
         }
         List<Gpu> free =
-                unheld(held).stream().filter(gpu -> isUsable(gpu, request)).toList();
+                unassigned.stream().filter(gpu -> isUsable(gpu, request)).toList();
         boolean isPicky = free.size() >= request.count() && !free.stream().allMatch(choice::accepts);
         return working.stream()
                 .flatMap(gpu -> sample.reserved().on(gpu.index()).stream())

@@ -641,7 +641,13 @@ public final class NodeQueue {
     }
 
     private WaitReasons reasons() {
-        return new WaitReasons(scheduler, clients, held(), confirmations.isFailing(), now);
+        List<Gpu> unassigned = scheduler.unheld(held());
+        for (QueueJob job : active()) {
+            if (job.phase instanceof Phase.Offered offered) {
+                offered.gpus().forEach(gpu -> unassigned.removeAll(gpu.parts()));
+            }
+        }
+        return new WaitReasons(scheduler, clients, unassigned, confirmations.isFailing(), now);
     }
 
     private void showReasons() {

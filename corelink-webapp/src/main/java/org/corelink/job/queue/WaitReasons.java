@@ -7,20 +7,22 @@ import org.corelink.job.WaitReason;
 import org.corelink.job.WaitReason.Kind;
 import org.corelink.job.queue.Phase.Obstacle;
 import org.corelink.job.queue.QueueJob.Shown;
+import org.corelink.node.gpu.Gpu;
 
 /** Why jobs wait at one moment. It asks the scheduler once for all equal requests. */
 final class WaitReasons {
     private final Map<List<Object>, WaitReason> known = new HashMap<>();
     private final GpuScheduler scheduler;
     private final QueueClients clients;
-    private final List<Lease> held;
+    private final List<Gpu> unassigned;
     private final boolean isStorageFailing;
     private final Moment now;
 
-    WaitReasons(GpuScheduler scheduler, QueueClients clients, List<Lease> held, boolean isStorageFailing, Moment now) {
+    WaitReasons(
+            GpuScheduler scheduler, QueueClients clients, List<Gpu> unassigned, boolean isStorageFailing, Moment now) {
         this.scheduler = scheduler;
         this.clients = clients;
-        this.held = held;
+        this.unassigned = unassigned;
         this.isStorageFailing = isStorageFailing;
         this.now = now;
     }
@@ -44,7 +46,7 @@ final class WaitReasons {
                 ? Shown.of(Kind.REBOOT, "")
                 : new Shown(
                         known.computeIfAbsent(
-                                GpuScheduler.kind(job.request), _ -> scheduler.explain(job.request, held)),
+                                GpuScheduler.kind(job.request), _ -> scheduler.explain(job.request, unassigned)),
                         "");
     }
 }

@@ -53,16 +53,25 @@ final class RerunService {
             throws IOException, CommandException {
         long number = message.number("job");
         commands.values().removeIf(process -> !process.isThere());
-        if (!message.text("state").equals("over")
-                && job(message, client).isPresent()
+        if (message.text("state").equals("over")) {
+            Optional<String> earlier = rerunAs(message, client);
+            if (earlier.isPresent()) {
+                connection.send(QueueProtocol.line("say Note: " + queue.messages.id(number) + " was already rerun as "
+                        + earlier.get() + ". This submits another copy."));
+            }
+        } else if (job(message, client).isPresent()
                 && (!commands.computeIfAbsent(number, _ -> client).equals(client)
-                        || job(message, client)
-                                .map(job -> job.labels().stored())
-                                .filter(stored -> !stored.rerunAs().isEmpty())
-                                .isPresent())) {
+                        || rerunAs(message, client).isPresent())) {
             throw skipped(number);
         }
         connection.send("ok");
+    }
+
+    private Optional<String> rerunAs(QueueMessage message, RunningProcess client) throws CommandException {
+        return job(message, client)
+                .map(job -> job.labels().stored())
+                .map(stored -> stored.rerunAs())
+                .filter(id -> !id.isEmpty());
     }
 
     /** The job that a submission replaces; null for none, or if its record has expired. */
