@@ -66,7 +66,7 @@ class CommandLineInterfaceTest {
         --serve --gossip secret       | 'secret' must be unencrypted, mixed or encrypted
         --serve --gossip-keys k       | --gossip-keys requires --gossip encrypted or --gossip mixed
         --serve --gossip-keys k --gossip open | --gossip-keys requires --gossip encrypted or --gossip mixed
-        --stop --gossip sealed        | The stop command has no --gossip option. It belongs to serve, start, encrypt and check.
+        --stop --gossip sealed        | The stop command has no --gossip option. It belongs to serve, start, restart, encrypt and check.
         --invite --ttl 0s             | '0s' must be 1s to 24h, such as 10m
         --invite --ttl 25h            | '25h' must be 1s to 24h, such as 10m
         --invite --ttl ten            | 'ten' must be 1s to 24h, such as 10m
@@ -83,7 +83,7 @@ class CommandLineInterfaceTest {
         --serve --idle-limit 481      | '481' must be 0 to 480 minutes
         --serve --idle-limit -1       | '-1' must be 0 to 480 minutes
         --serve --tls-min 1.1         | '1.1' must be 1.2 or 1.3
-        --stop --tls-min 1.2          | The stop command has no --tls-min option. It belongs to serve and start.
+        --stop --tls-min 1.2          | The stop command has no --tls-min option. It belongs to serve, start and restart.
         --serve --pam-service ../x    | '../x' must be the name of a file in /etc/pam.d
         --serve --hostname ../../x    | '../../x' must be 1 to 64 printable characters, such as gpu-1, and no path
         --serve --hostname ..          | '..' must be 1 to 64
