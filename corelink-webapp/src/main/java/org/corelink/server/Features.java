@@ -47,6 +47,7 @@ import org.corelink.node.HostReading;
 import org.corelink.node.machine.KernelLog;
 import org.corelink.server.config.BrowserAccess;
 import org.corelink.server.config.ServerConfig;
+import org.corelink.server.process.RemountWatch;
 import org.corelink.server.process.SleepLock;
 import org.corelink.shared.files.FolderWatch;
 import org.corelink.shared.text.CommandStyle;
@@ -82,6 +83,10 @@ record Features(List<Feature> all) {
         if (config.simulation().isDemo()) {
             console.add(PretendGpus.class, new PretendGpus(recorder.orElseThrow()::commandsByGpu));
         }
+        boolean isService = LocalWiring.launch(config) == Launch.SERVICE;
+        if (isService) {
+            RemountWatch.start(config.data());
+        }
         Reserving reserving = new Reserving(
                 console,
                 config.data(),
@@ -89,7 +94,7 @@ record Features(List<Feature> all) {
                 config.settings().queue(),
                 config.settings().queueOrder(),
                 user -> accounts.decide(user).roles(),
-                new RunnerUnit(LocalWiring.launch(config) == Launch.SERVICE, accounts),
+                new RunnerUnit(isService, accounts),
                 node::publish,
                 node::sampleGpus);
         return new Features(Stream.of(

@@ -84,8 +84,7 @@ record Obstacles(Collection<QueueJob> jobs) {
         List<QueueEffect.Offer> offers = new ArrayList<>();
         for (QueueJob job : due) {
             Obstacle obstacle = Objects.requireNonNull(job.obstacle());
-            if (offers.size() < MAX_TRIES_PER_TICK
-                    && now.hasReached(job.obstacle().retry())) {
+            if (offers.size() < MAX_TRIES_PER_TICK && now.hasReached(obstacle.retry())) {
                 offers.add(new QueueEffect.Offer(job.number, job.client(), job.command.file(), mayWait(obstacle, now)));
                 retryAt(job, obstacle.isSilent(), now.after(RETRY_AFTER_SILENCE));
             }

@@ -76,6 +76,7 @@ public record ProcessContext(String sandbox, String group, Set<String> groups, S
 
     /** Whether this process creates files with the same group, and can open all that the other one's groups allow. */
     public boolean hasGroupsOf(ProcessContext other) {
-        return group.equals(other.group) && groups.containsAll(other.groups);
+        return group.equals(other.group)
+                && other.groups.stream().allMatch(each -> groups.contains(each) || group.endsWith(" " + each));
     }
 }
