@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +45,7 @@ final class QueueThread {
     private final Listener listener;
 
     private volatile QueueSnapshot snapshot;
+    private volatile Set<Long> starting = Set.of();
     private volatile boolean isClosed;
 
     // Only for the queue's thread.
@@ -78,6 +80,11 @@ final class QueueThread {
 
     QueueSnapshot snapshot() {
         return snapshot;
+    }
+
+    /** Unlike the snapshot, this stays true until the job's record shows the start. */
+    boolean isStarting(long number) {
+        return starting.contains(number);
     }
 
     void execute(Runnable task) {
@@ -172,6 +179,7 @@ final class QueueThread {
         QueueSnapshot before = snapshot;
         snapshot = queue.snapshot();
         listener.onStep(before, step.effects());
+        starting = snapshot.starting();
         for (QueueEffect effect : step.effects()) {
             if (effect instanceof Reply reply) {
                 Optional.ofNullable(calls.get(reply.call())).ifPresent(call -> call.complete(reply));

@@ -102,9 +102,7 @@ record SubmitService(
                     : RerunService.unconfirmed(messages.id(reply.numbers().getFirst()));
         }
         long number = reply.numbers().getFirst();
-        var _ = Admission.await(
-                START_TIMEOUT,
-                () -> !isQueued(number) || !queue.snapshot().starting().contains(number));
+        var _ = Admission.await(START_TIMEOUT, () -> !isQueued(number) || !queue.thread.isStarting(number));
         say(connection, notes(stored, outdated.get(), question, isQueued(number) ? choice.obstacle() : ""));
         connection.send(acceptance(number, labels));
     }
