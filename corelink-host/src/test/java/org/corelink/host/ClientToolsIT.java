@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.QueueHost.ANNA;
 import static org.corelink.host.QueueHost.BEN;
 
-import java.nio.file.Path;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
 import org.corelink.testing.Prerequisites;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,23 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @NeedsRoot
 @NeedsPrograms("gcc")
 @Prerequisites("strace")
-class ClientToolsIT {
-    private static QueueHost node;
-
-    @BeforeAll
-    static void start(@TempDir Path folder) throws Exception {
-        node = new QueueHost(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
-
-    @AfterEach
-    void killAllJobs() throws Exception {
-        node.killAllJobs();
-    }
+class ClientToolsIT extends SharedQueueHost {
 
     @Test
     void commandKeepsItsProcessAndArguments() throws Exception {

@@ -12,11 +12,7 @@ import org.corelink.host.release.Shell;
 import org.corelink.shared.JsonObject;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,45 +20,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Job files, the runner that a submitter starts, and {@code rerun}. {@code RunnerUnitIT} has the runner that systemd starts. */
 @NeedsRoot
 @NeedsPrograms("gcc")
-class JobFileIT {
+class JobFileIT extends SharedQueueHost {
     /** Sets {@code file} to that of the caller's latest job. */
     private static final String FIND_FILE = "file=$(grep -l marker-$marker .local/state/corelink/jobs/*/*.job); ";
 
-    @TempDir
-    private static Path folder;
-
-    private static QueueHost node;
-
-    @BeforeAll
-    static void start() throws Exception {
-        node = new QueueHost(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
-
-    @AfterEach
-    void killAllJobs() throws Exception {
-        node.killAllJobs();
-    }
-
-    private static void release(String holder) throws Exception {
+    private void release(String holder) throws Exception {
         assertThat(node.as("0", "corelink kill " + holder)).endsWith("\n0");
     }
 
     /** Runs a script with the variable {@code file}, which has the job file that contains this text. */
-    private static String withFile(String text, String script) throws Exception {
+    private String withFile(String text, String script) throws Exception {
         return node.as(ANNA, "marker=" + text + "; " + FIND_FILE + script);
     }
 
-    private static String runners() {
+    private String runners() {
         return "pgrep -u " + ANNA + " -f '^/bin/bash -p " + folder + ".*/lib/runner'";
     }
 
     /** Anna's runner is resumed once the job {@code passing} has taken the turn of her job {@code stalled}. */
-    private static void releaseWhileRunnerIsSuspended(String holder, String stalled, String passing) throws Exception {
+    private void releaseWhileRunnerIsSuspended(String holder, String stalled, String passing) throws Exception {
         node.as("0", "kill -STOP $(" + runners() + ")");
         try {
             release(holder);
@@ -447,7 +423,7 @@ class JobFileIT {
         assertThat(node.as(ANNA, "corelink logs " + other)).contains("submitted to another server");
     }
 
-    private static String request(String user, String fields) throws Exception {
+    private String request(String user, String fields) throws Exception {
         return node.as(
                 user,
                 "exec 3<>/dev/tcp/127.0.0.1/27104; printf '%s\\0' corelink-queue pid=$$ " + fields

@@ -5,14 +5,9 @@ import static org.corelink.host.QueueHost.ANNA;
 import static org.corelink.host.QueueHost.BEN;
 import static org.corelink.testing.Eventually.eventually;
 
-import java.nio.file.Path;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The queue on disks that are full, read-only, hung or gone, and after a restore. */
 @NeedsRoot
 @NeedsPrograms({"gcc", "python3"})
-class QueueStorageIT {
+class QueueStorageIT extends SharedQueueHost {
     /** Whoever opens a file with a lease for writing is blocked in the kernel. */
     private static final String HANG = """
         python3 -c 'import fcntl, os, signal, sys, time
@@ -30,32 +25,12 @@ class QueueStorageIT {
         until [ -s blocker ]; do sleep 0.1; done; kill -0 $(<blocker)\
         """;
 
-    @TempDir
-    private static Path folder;
-
-    private static QueueHost node;
-
-    @BeforeAll
-    static void start() throws Exception {
-        node = new QueueHost(folder);
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
-
-    @AfterEach
-    void killAllJobs() throws Exception {
-        node.killAllJobs();
-    }
-
-    private static void asRoot(String script) throws Exception {
+    private void asRoot(String script) throws Exception {
         assertThat(node.as("0", "records=$(echo " + node.host.data() + "/data/*/job-records); " + script))
                 .endsWith("\n0");
     }
 
-    private static void awaitField(String id, String name, String value) {
+    private void awaitField(String id, String name, String value) {
         eventually(() -> assertThat(node.field(id, name)).isEqualTo(value));
     }
 

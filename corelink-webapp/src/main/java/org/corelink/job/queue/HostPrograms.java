@@ -121,10 +121,9 @@ public final class HostPrograms {
         }
 
         Optional<RunningProcess> look(LinuxProcess source) {
-            return Optional.of(source.pid())
-                    .filter(pid -> !waiting.contains(pid))
-                    .flatMap(RunningProcess::find)
-                    .filter(process -> process.start() >= lease.start())
+            return source.stat()
+                    .filter(stat -> stat.start() >= lease.start() && !waiting.contains(stat.pid()))
+                    .flatMap(stat -> RunningProcess.find(stat.pid()))
                     .filter(_ -> belongs(source));
         }
 

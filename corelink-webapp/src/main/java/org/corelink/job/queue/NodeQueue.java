@@ -621,7 +621,11 @@ public final class NodeQueue {
                     && job.request.end() instanceof PeriodEnd.At(Instant end)
                     && !end.isAfter(now.time()) -> cancel(job, "No GPUs became free before the time of --until.");
             case Phase.Offered(List<Gpu> _, Duration deadline)
-            when deadline != null && now.hasReached(deadline) -> obstacles.onSilence(job, now);
+            when deadline != null && now.hasReached(deadline) -> {
+                obstacles.onSilence(job, now);
+                // Lists must have the reason before another job passes this one.
+                nextReview = now.uptime();
+            }
             case Phase.Running(Lease lease) when lease.isOver(now) -> release(job);
             case Phase.Running(Lease lease) -> job.phase = new Phase.Running(lease.at(now));
             case Phase.Finishing(Lease _, Duration deadline) when now.hasReached(deadline) -> release(job);

@@ -2,7 +2,6 @@ package org.corelink.node.linux;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -38,9 +37,12 @@ public record ProcessTable(Path proc) {
     /** For decisions that must not miss a new process: all processes now, by ID. Empty if unknown. */
     public List<LinuxProcess> scan() {
         long now = System.nanoTime();
-        List<LinuxProcess> processes = ProcFiles.list(proc, "[0-9]*").stream()
-                .map(LinuxProcess::new)
-                .sorted(Comparator.comparingLong(LinuxProcess::pid))
+        List<LinuxProcess> processes = ProcFiles.list(proc, "*").stream()
+                .map(entry -> String.valueOf(entry.getFileName()))
+                .filter(name -> Character.isDigit(name.charAt(0)))
+                .mapToLong(Long::parseLong)
+                .sorted()
+                .mapToObj(this::get)
                 .toList();
         if (equals(OF_HOST)) {
             HOST_SCAN.set(new Scan(processes, now));
