@@ -1,5 +1,6 @@
 package org.corelink.job;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,19 +20,32 @@ import org.jspecify.annotations.Nullable;
  * @param crash the first of its GPU programs that crashed; null for none
  * @param conflicts they stay when they're over
  * @param waiting null unless it is queued on a node of 0.03.2 or later
+ * @param leftover null unless its command has exited, and an idle process keeps its GPUs
  */
 public record JobFindings(
         @Nullable FailureCause failure,
         @Nullable Crash crash,
         List<Conflict> conflicts,
-        @Nullable WaitReason waiting) {
-    public static final JobFindings NONE = new JobFindings(null, null, List.of(), null);
+        @Nullable WaitReason waiting,
+        @Nullable Leftover leftover) {
+    public static final JobFindings NONE = new JobFindings(null, null, List.of(), null, null);
 
     /** A record must fit into one packet. */
     private static final int MAX_CONFLICTS = 4;
 
     public JobFindings {
         conflicts = conflicts.stream().limit(MAX_CONFLICTS).toList();
+    }
+
+    public record Leftover(String program, Instant idleSince) {
+        public Leftover {
+            program = PrintableText.clean(program, JobLabels.MAX_NAME);
+        }
+
+        public String describe() {
+            return "Its command has exited, but " + program
+                    + " is still in the background, and keeps its GPUs without using them.";
+        }
     }
 
     public record Crash(String program, ExitReason reason) {
@@ -68,7 +82,8 @@ public record JobFindings(
 
         public String advice() {
             return isIntruder
-                    ? "Start jobs with corelink run, and don't set CUDA_VISIBLE_DEVICES in their scripts."
+                    ? "Use only the GPUs that CoreLink assigns to a job, and don't set CUDA_VISIBLE_DEVICES in its"
+                            + " script."
                     : "Sharing a GPU can slow the job down, or make it run out of GPU memory.";
         }
 
@@ -100,12 +115,16 @@ public record JobFindings(
     }
 
     public JobFindings with(@Nullable FailureCause other) {
-        return new JobFindings(other, crash, conflicts, waiting);
+        return new JobFindings(other, crash, conflicts, waiting, leftover);
+    }
+
+    public JobFindings withLeftover(@Nullable Leftover other) {
+        return new JobFindings(failure, crash, conflicts, waiting, other);
     }
 
     /** The first crash stays. */
     public JobFindings with(Crash other) {
-        return crash == null ? new JobFindings(failure, other, conflicts, waiting) : this;
+        return crash == null ? new JobFindings(failure, other, conflicts, waiting, leftover) : this;
     }
 
     /** Each GPU has one conflict, which keeps the first user that it names. */
@@ -115,6 +134,6 @@ public record JobFindings(
         if (all.stream().noneMatch(each -> each.gpu == other.gpu)) {
             all.add(other);
         }
-        return new JobFindings(failure, crash, all, waiting);
+        return new JobFindings(failure, crash, all, waiting, leftover);
     }
 }

@@ -53,16 +53,19 @@ public record JobLabels(
      * @param survivesReboot whether it stays queued, because systemd starts its runner
      * @param rerunOf the short ID of the job that it repeats; empty for none
      * @param rerunAs that of the latest job that repeats it; empty for none
+     * @param sweep the ID that it shares with the other jobs of its loop; empty before 0.03.2
      */
-    public record Stored(@Nullable String search, boolean survivesReboot, String rerunOf, String rerunAs) {
+    public record Stored(
+            @Nullable String search, boolean survivesReboot, String rerunOf, String rerunAs, String sweep) {
         public Stored {
+            sweep = sweep.matches("[a-z0-9]{1,16}") ? sweep.intern() : "";
             search = search != null && PrintableText.isPrintable(search, MAX_TEXT) ? search.intern() : null;
             rerunOf = PrintableText.clean(rerunOf, MAX_TEXT);
             rerunAs = PrintableText.clean(rerunAs, MAX_TEXT);
         }
 
         public Stored withRerun(String id) {
-            return new Stored(search, survivesReboot, rerunOf, id);
+            return new Stored(search, survivesReboot, rerunOf, id, sweep);
         }
     }
 
@@ -77,6 +80,11 @@ public record JobLabels(
 
     public static JobLabels of(Starter starter, String user, String name, String slurmJob, int requestedGpus) {
         return new JobLabels(starter, user, false, name, name, slurmJob, null, requestedGpus, "", null);
+    }
+
+    /** Empty for none. Only one user's jobs with this ID belong together. */
+    public String sweep() {
+        return stored == null ? "" : stored.sweep;
     }
 
     /** Whether {@code corelink run -d} has handed it to Slurm. */

@@ -3,6 +3,8 @@ package org.corelink.job;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
@@ -112,6 +114,7 @@ public record JobRecord(
             String omittedVariables) {
         public static final int MAX_PATH_LENGTH = 1_000;
         private static final int MAX_LENGTH = 400;
+        private static final Pattern WORD = Pattern.compile("(?:'[^']*+'?|\\\\.|[^ '])++");
 
         public JobCommand {
             line = shorten(line, MAX_LENGTH);
@@ -138,6 +141,11 @@ public record JobRecord(
         /** Cleaning would also merge spaces. */
         private static String printable(String text, int maxLength) {
             return PrintableText.isPrintable(text, maxLength) ? text : PrintableText.clean(text, maxLength);
+        }
+
+        /** The words of its line, with their quotes. */
+        public List<String> words() {
+            return WORD.matcher(line).results().map(MatchResult::group).toList();
         }
 
         public JobCommand withFile(String other) {
@@ -223,6 +231,6 @@ public record JobRecord(
                 end,
                 summary,
                 command,
-                findings);
+                findings.withLeftover(null));
     }
 }

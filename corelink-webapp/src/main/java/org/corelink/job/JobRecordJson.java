@@ -83,7 +83,8 @@ public final class JobRecordJson {
                 .text("search", stored.search())
                 .flag("longSearch", stored.search() == null ? (Boolean) true : null)
                 .text("rerunOf", stored.rerunOf())
-                .text("rerunAs", stored.rerunAs());
+                .text("rerunAs", stored.rerunAs())
+                .text("sweep", stored.sweep());
     }
 
     private static void write(JsonFields json, JobFindings findings) {
@@ -96,6 +97,10 @@ public final class JobRecordJson {
             json.text("waiting", EnumWords.of(waiting.kind()))
                     .text("waitingFor", waiting.user())
                     .number("waitingUntil", millis(waiting.until()));
+        }
+        JobFindings.Leftover leftover = findings.leftover();
+        if (leftover != null) {
+            json.text("leftover", leftover.program()).number("leftoverSince", millis(leftover.idleSince()));
         }
         JobFindings.Crash crash = findings.crash();
         if (crash != null) {
@@ -135,6 +140,9 @@ public final class JobRecordJson {
                                         json.constant("waiting", WaitReason.Kind.OTHER),
                                         json.text("waitingFor").orElse(""),
                                         time(json, "waitingUntil")))
+                                .orElse(null),
+                        json.text("leftover")
+                                .map(program -> new JobFindings.Leftover(program, requiredTime(json, "leftoverSince")))
                                 .orElse(null));
     }
 
@@ -231,7 +239,8 @@ public final class JobRecordJson {
                         json.flag("longSearch") ? null : json.text("search").orElse(""),
                         json.flag("survivesReboot"),
                         json.text("rerunOf").orElse(""),
-                        json.text("rerunAs").orElse(""));
+                        json.text("rerunAs").orElse(""),
+                        json.text("sweep").orElse(""));
     }
 
     private static GpuUse gpu(JsonObject json) {

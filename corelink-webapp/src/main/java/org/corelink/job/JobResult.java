@@ -100,6 +100,11 @@ public record JobResult(
         return cause == Cause.RUNNER_LOST || cause == Cause.NODE_FAILURE || boot().isPresent();
     }
 
+    public boolean isOutOfMemory() {
+        return exit instanceof ExitReason.OutOfMemory
+                || (exit instanceof ExitReason.KernelError(String message) && KernelLog.isOomKill(message));
+    }
+
     public boolean isKnown() {
         return source != Source.NONE;
     }

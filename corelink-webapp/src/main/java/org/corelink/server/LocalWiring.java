@@ -16,6 +16,7 @@ import org.corelink.feature.terminal.TerminalFeature;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.command.ReportedResults;
 import org.corelink.job.kill.JobKiller;
+import org.corelink.job.run.JobOutput;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.server.config.BrowserAccess;
 import org.corelink.server.config.ServerConfig;
@@ -78,6 +79,9 @@ final class LocalWiring {
                         () -> console.get(JobTracker.class),
                         console.get(SlurmListing.class),
                         console.get(JobKiller.class),
+                        job -> console.find(JobOutput.class)
+                                .map(output -> output.of(job))
+                                .orElse(""),
                         () -> console.get(RoleFile.class).describeGroupLimit(),
                         request -> console.get(Api.class).answer(request)),
                 new ReportedResults(config.data()));

@@ -3,7 +3,6 @@ package org.corelink.host.cli;
 import java.util.List;
 import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.terminal.LocalClient;
-import org.corelink.job.command.JobLookup;
 import org.corelink.job.command.JobSyntax;
 import org.corelink.ui.terminal.CommandSyntax;
 import org.corelink.ui.terminal.LocalReply;
@@ -33,11 +32,7 @@ final class JobControlCommand extends ClusterCommand {
             }
             return new LogsCommand(arguments.has(JobSyntax.FOLLOW)).run(context);
         }
-        if (isLogs && !JobLookup.areIds(arguments.words())) {
-            context.terminal()
-                    .printError("Name a job by its ID, such as 17 or ws2/17. To list your jobs: corelink jobs mine");
-            return ExitCode.USAGE;
-        }
+
         LocalReply probe = new ClusterAccess(context).local(port.number).call(syntax.verb(), List.of());
         if (!probe.isFromCommand()) {
             context.terminal().printError(probe.error());

@@ -60,7 +60,7 @@ final class JobsCommand extends ClusterCommand {
                 terminal.print(new String(source.content(JobListJson.PATH, parameters), StandardCharsets.UTF_8));
             } else {
                 JobList list = source.jobs(parameters);
-                options.lines(list, search).forEach(terminal::print);
+                options.lines(list, search, Map.of()).forEach(terminal::print);
                 if (!list.hints().isEmpty()) {
                     terminal.printError(JobTable.hints(list));
                 }

@@ -192,4 +192,39 @@ class CommonToolsIT {
                 .endsWith("status 0\nscore");
         assertThat(run("hydra", "1 / 0", evaluate + after.getLast())).endsWith("(ZeroDivisionError)");
     }
+
+    private static final String SAVING = """
+        import os, signal, sys, time, torch
+        sys.path.append("/opt/jobs")
+        from stand_in import use
+        def train(rank):
+            stop = []
+            signal.signal(signal.SIGTERM, lambda *_: stop.append(1))
+            batches = iter(torch.utils.data.DataLoader(range(10**6), num_workers=2, multiprocessing_context="fork"))
+            use(os.environ["CUDA_VISIBLE_DEVICES"].split(",")[rank])
+            open(f"up{rank}", "w")
+            while not stop: next(batches); time.sleep(0.1)
+            time.sleep(2 + rank)
+            print("saving")
+            torch.save(next(batches), f"rank{rank}.pt")
+        if __name__ == "__main__":
+            torch.multiprocessing.spawn(train, nprocs=2) if sys.argv[1:] else train(int(os.environ.get("RANK", 0)))
+        """;
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
+        1 ! python train.py
+        2 ! python train.py spawn
+        2 ! torchrun --nproc-per-node 2 train.py
+        2 ! bash -c 'torchrun --standalone --nproc-per-node 2 train.py 2>&1 | tee out; touch next.pt'
+        """)
+    void pytorchSavesItsCheckpointOnKill(int ranks, String command) throws IOException {
+        assertThat(run("pytorch", SAVING, """
+            id=$(corelink run -d -n %1$d -- %2$s)
+            until [ -e up0 -a -e up$((%1$d - 1)) -o $SECONDS -gt 120 ]; do sleep 1; done
+            sleep 8; corelink kill $id; timeout 50 corelink wait $id; corelink logs $id; ls *.pt | wc -l
+            """.formatted(ranks, command)))
+                .contains("killed through CoreLink")
+                .endsWith("\n" + ranks);
+    }
 }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The service beside Docker: whose process is on GPU 0, and who can kill it. */
 @RealPrograms("docker")
@@ -178,5 +180,21 @@ class ContainerOwnerIT {
         onGpu("zoes", "jupyterhub:zoe");
         host.run(RUN + "--detach --name bens --env JUPYTERHUB_USER=ben localhost/notebook");
         assertOnlyGuessedFor("ben", onGpu("bens", "ben"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " --label corelink.user=anna"})
+    void ownerStopsAJobThatUsesDocker(String label) throws IOException {
+        String id = host.runAs(
+                "anna",
+                "corelink run -d --search gpu=0 -- " + RUN + "--rm --init --name job" + label + IMAGE + " 2>/dev/null");
+        onGpu("job", "anna");
+        await(() -> assertThat(host.runAs("anna", "corelink jobs --json " + id))
+                .containsPattern("\"gpuMemoryBytes\":[1-9]"));
+
+        assertThat(host.tryAs("ben", "corelink kill " + id).exitCode()).isOne();
+        String output = host.tryAs("anna", "corelink kill " + id).output();
+        assertThat(output.contains("stop it with: docker kill ")).as(output).isEqualTo(label.isEmpty());
+        await(() -> assertThat(host.run("docker ps --quiet")).as(output).isEmpty());
     }
 }

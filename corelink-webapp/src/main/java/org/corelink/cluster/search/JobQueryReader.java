@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
 
     private static final String KEYS =
-            "Jobs have user, node, name, state, type, gpus, util, vram, cpu, ram, runtime and waited";
+            "Jobs have user, node, name, state, cause, sweep, type, gpus, util, vram, cpu, ram, runtime and waited";
 
     private static final List<String> STATES = List.of(
             "running", "stalled", "queued", "reserved", "allocated", "finished", "failed", "stopped", "unknown");
@@ -170,13 +170,17 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
     @Override
     Predicate<SearchedJob> term() throws QueryException {
         int start = at;
+        Optional<String> cause = bareWords.isStrict() ? Optional.empty() : shownCause();
+        if (cause.isPresent()) {
+            return textOrCause(cause.get());
+        }
         Optional<Phrase.Found> phrase = Phrase.at(text, at);
         if (phrase.isPresent() && phrase.get().condition().matches("(?:user|job|gpu|util|model)[:=].*+")) {
             at = phrase.get().end();
             return reader(phrase.get().condition()).term();
         }
         if (text.charAt(at) == TextCase.QUOTE) {
-            return text(nonEmpty(quoted()));
+            return textOrCause(nonEmpty(quoted()));
         }
         String key = longName().orElseGet(this::word).toLowerCase(Locale.ROOT);
         int end = at;
@@ -195,11 +199,26 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
         return ofWord(withoutPunctuation(key), start, phrase.filter(found -> found.end() > end));
     }
 
+    private Optional<String> shownCause() {
+        Matcher cause = JobCauses.SHOWN.matcher(text).region(at, text.length());
+        if (!cause.lookingAt()) {
+            return Optional.empty();
+        }
+        at = cause.end();
+        return Optional.of(cause.group());
+    }
+
+    private Predicate<SearchedJob> textOrCause(String words) {
+        return bareWords.isStrict() || !JobCauses.SHOWN.matcher(words).matches()
+                ? text(words)
+                : text(words).or(JobCauses.matching(words));
+    }
+
     private Predicate<SearchedJob> ofWord(String word, int start, Optional<Phrase.Found> phrase) throws QueryException {
         if (STATES.contains(word)) {
             return ofStateWord(word);
         }
-        String state = SYNONYMS.get(word);
+        String state = word.equals(JobCauses.SUCCEEDED) && !bareWords.isStrict() ? word : SYNONYMS.get(word);
         if (state != null) {
             if (bareWords.isInName(word)) {
                 findings.doubts.add("\"" + word + "\" is both a state and part of a job's name. Write state:" + word
@@ -291,7 +310,8 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
         }
         int place = at;
         boolean isQuoted = text.charAt(at) == TextCase.QUOTE;
-        String value = isQuoted ? quoted() : withoutPunctuation(bare());
+        Optional<String> cause = key.equals("cause") ? shownCause() : Optional.empty();
+        String value = cause.isPresent() ? cause.get() : isQuoted ? quoted() : withoutPunctuation(bare());
         Optional<Measure> measure = measure(key);
         if (measure.isPresent()) {
             return comparison(key, measure.get(), operator, value, place);
@@ -327,12 +347,25 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
             case "job" -> bareWords.ofId(value).orElse(name.or(job -> hasId(job, value)));
             case "id" -> bareWords.ofId(value).orElse(job -> hasId(job, value));
             case "state" -> ofState(value.toLowerCase(Locale.ROOT), place);
+            // Nodes could have labels with these keys before jobs did.
+            case "cause", "sweep" ->
+                labels != null && labels.contains(key)
+                        ? null
+                        : key.equals("cause") ? JobCauses.matching(value) : ofSweep(value);
             default -> null;
         };
     }
 
+    /** Takes the ID of a sweep, or of one of its jobs. */
+    private Predicate<SearchedJob> ofSweep(String value) {
+        String sweep = bareWords.sweeps().apply(value).orElse(value);
+        return job -> !sweep.isEmpty() && job.sweep().equalsIgnoreCase(sweep);
+    }
+
     private static Predicate<SearchedJob> ofState(String word, int place) throws QueryException {
-        String state = STATES.contains(word) ? word : SYNONYMS.getOrDefault(word, CODES.get(word));
+        String state = STATES.contains(word) || word.equals(JobCauses.SUCCEEDED)
+                ? word
+                : SYNONYMS.getOrDefault(word, CODES.get(word));
         if (state == null && !word.equals("all")) {
             throw new QueryException(place, "\"" + word + "\" isn't a job state. Use " + String.join(", ", STATES));
         }

@@ -10,12 +10,29 @@ import java.util.stream.Stream;
  * How a command reads the bare words of a search for jobs.
  *
  * @param ids the short IDs that a word stands for; none if it isn't the ID of a job
+ * @param sweeps the sweep of the job with an ID; empty if there is none
  * @param jobs those that are searched
  * @param isStrict whether the command changes jobs. It then refuses a word that could select more than was meant
  */
-public record JobWords(Function<String, List<String>> ids, List<? extends SearchedJob> jobs, boolean isStrict) {
+public record JobWords(
+        Function<String, List<String>> ids,
+        Function<String, Optional<String>> sweeps,
+        List<? extends SearchedJob> jobs,
+        boolean isStrict) {
     /** For the web UI and the API, where each word is also text. */
-    public static final JobWords LOOSE = new JobWords(_ -> List.of(), List.of(), false);
+    public static final JobWords LOOSE = loose(List.of());
+
+    /** The same, where {@code sweep:} takes the ID of one of these jobs. */
+    public static JobWords loose(List<? extends SearchedJob> jobs) {
+        return new JobWords(
+                _ -> List.of(),
+                id -> jobs.stream()
+                        .filter(job -> job.hasShortId(id))
+                        .map(SearchedJob::sweep)
+                        .findFirst(),
+                List.of(),
+                false);
+    }
 
     /** The jobs with this ID; empty if it isn't one. A number that this node hasn't used can be that of another node's job. */
     Optional<Predicate<SearchedJob>> ofId(String word) {

@@ -44,6 +44,12 @@ public interface SearchedJob {
 
     Stream<String> hosts();
 
+    /** Empty for none. */
+    String sweep();
+
+    /** How and why it ended, as lists and JSON say it. */
+    Stream<String> causes();
+
     /** Its GPUs on the nodes that are known. A queued job has a row without a GPU. */
     Stream<Row> rows();
 

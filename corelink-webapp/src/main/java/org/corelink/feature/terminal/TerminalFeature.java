@@ -14,6 +14,7 @@ import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.search.RowSelection;
 import org.corelink.feature.alert.AlertList;
 import org.corelink.feature.event.CardRecords;
+import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.command.JobLookup;
 import org.corelink.job.command.JobSyntax;
@@ -63,6 +64,7 @@ public final class TerminalFeature implements Feature {
             Supplier<JobTracker> jobs,
             SlurmListing slurm,
             JobKiller killer,
+            Function<JobRecord, String> output,
             Supplier<List<String>> accessLimit,
             Function<ApiRequest, ApiResponse> api) {}
 
@@ -84,8 +86,9 @@ public final class TerminalFeature implements Feature {
                         (request, arguments) -> nodes(request, NodesOptions.of(arguments, true))),
                 LocalCommand.forViewers(
                         TerminalSyntax.JOBS,
-                        (request, arguments) ->
-                                new JobsAction(jobs(request, arguments), arguments, request.terminal()).run()),
+                        (request, arguments) -> new JobsAction(
+                                        jobs(request, arguments), arguments, request.terminal(), sources.output())
+                                .run()),
                 LocalCommand.forAnyone(
                         JobSyntax.LOGS,
                         (request, arguments) -> new LogsAction(
@@ -93,7 +96,8 @@ public final class TerminalFeature implements Feature {
                                 .run()),
                 searching(
                         JobSyntax.WAIT,
-                        (request, arguments) -> new WaitAction(jobs(request, arguments), arguments, sweeps).run()),
+                        (request, arguments) ->
+                                new WaitAction(jobs(request, arguments), arguments, sweeps, request.terminal()).run()),
                 searching(
                         JobSyntax.KILL,
                         (request, arguments) -> new KillAction(

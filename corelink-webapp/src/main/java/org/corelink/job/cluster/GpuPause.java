@@ -13,22 +13,23 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.FailureCause;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
 
 /**
- * A GPU that gets none of a user's detached jobs for a while, because it seems to fail them all.
+ * A GPU that gets no jobs of one sweep for a while, because it seems to fail them all.
  *
- * <p>Each node derives the pauses from the job records, so they need no storage and no messages. A pause begins when the user's last three
- * jobs on the GPU have failed quickly, while one did well elsewhere. It ends when a job fails in the same way on another GPU, when a job
- * succeeds on this one, or after {@link #LENGTH}. If the next job then fails too, that is again the last of three.
+ * <p>Each node derives the pauses from the job records, so they need no storage and no messages. A pause begins when the sweep's last three
+ * jobs on the GPU have failed quickly, while another did well elsewhere. It ends when a job fails in the same way on another GPU, when its user runs a
+ * command in the foreground that succeeds on this one, or after {@link #LENGTH}. If the next job then fails too, that is again the last of three.
  *
  * @param firstJob the number of the earliest of the failures in a row
  * @param end it can be in the past, until another job has tried
  */
-public record GpuPause(NodeId node, String host, int gpu, String user, long firstJob, Instant end) {
+public record GpuPause(NodeId node, String host, int gpu, String user, String sweep, long firstJob, Instant end) {
     public static final int FAILURES = 3;
 
     /** A job that fails later than this has had a working GPU. */
@@ -43,10 +44,13 @@ public record GpuPause(NodeId node, String host, int gpu, String user, long firs
         return now.isBefore(end);
     }
 
-    /** The GPUs of a node that are paused for a user now, in order. */
-    public static List<Integer> gpus(List<GpuPause> pauses, String user, NodeId node, Instant now) {
+    /** The GPUs of a node that are paused for a sweep now, in order. */
+    public static List<Integer> gpus(List<GpuPause> pauses, String user, String sweep, NodeId node, Instant now) {
         return pauses.stream()
-                .filter(pause -> pause.isActive(now) && pause.user.equals(user) && pause.node.equals(node))
+                .filter(pause -> pause.isActive(now)
+                        && pause.user.equals(user)
+                        && pause.sweep.equals(sweep)
+                        && pause.node.equals(node))
                 .map(GpuPause::gpu)
                 .sorted()
                 .toList();
@@ -54,49 +58,67 @@ public record GpuPause(NodeId node, String host, int gpu, String user, long firs
 
     /** For its user. */
     public String explain(Function<Instant, String> clock) {
-        return "GPU " + gpu + " on " + host + " gets none of your detached jobs until " + clock.apply(end)
+        return "GPU " + gpu + " on " + host + " gets none of your jobs of sweep:" + sweep + " until " + clock.apply(end)
                 + ", because " + FAILURES
                 + " in a row failed on it within a minute. If the GPU is fine, end the pause by running this on " + host
                 + ": corelink run --search gpu=" + gpu + " -- true";
     }
 
-    /** Users watch the jobs that they run in the foreground, and often fail them on purpose. */
+    /** Running out of memory says nothing about the GPU. */
     public static boolean isQuickFailure(JobRecord job) {
         JobResult result = job.result();
-        return job.labels().starter() == JobLabels.Starter.DETACHED
+        return !job.labels().sweep().isEmpty()
                 && !job.labels().isHandedToSlurm()
                 && result != null
                 && result.state() == JobState.FAILED
                 && result.cause() == JobResult.Cause.EXIT
+                && !result.isOutOfMemory()
+                && job.failure().stream().noneMatch(cause -> cause.kind() == FailureCause.Kind.GPU_OUT_OF_MEMORY)
                 && !job.begin().plus(QUICK).isBefore(result.time());
     }
 
     /** {@code parts} are the cluster's jobs within {@link #MEMORY}. */
     static List<GpuPause> find(List<JobPart> parts) {
         List<GpuPause> pauses = new ArrayList<>();
+        List<JobPart> checks = parts.stream()
+                .filter(part ->
+                        part.record().labels().starter() == JobLabels.Starter.RUN && isIn(part, JobState.FINISHED))
+                .toList();
         parts.stream()
-                .filter(part -> part.record().labels().starter().isRun()
+                .filter(part -> !part.record().labels().sweep().isEmpty()
                         && part.record().start() != null)
                 .sorted(Comparator.comparing((JobPart part) -> part.record().begin())
                         .thenComparingLong(part -> part.record().number()))
-                .collect(
-                        Collectors.groupingBy(part -> part.record().labels().user(), TreeMap::new, Collectors.toList()))
+                .collect(Collectors.groupingBy(
+                        part -> part.record().labels().user() + " "
+                                + part.record().labels().sweep(),
+                        TreeMap::new,
+                        Collectors.toList()))
                 .values()
                 .forEach(jobs -> jobs.stream()
                         .filter(job -> isQuickFailure(job.record()))
                         .flatMap(job -> job.record().givenGpus().stream().map(gpu -> new Job.GpuKey(job.node(), gpu)))
                         .distinct()
-                        .forEach(gpu -> of(gpu, jobs).ifPresent(pauses::add)));
+                        .forEach(gpu -> of(gpu, jobs, checks).ifPresent(pauses::add)));
         return pauses;
     }
 
-    /** {@code jobs} are those of one user, in the order of their starts. */
-    private static Optional<GpuPause> of(Job.GpuKey gpu, List<JobPart> jobs) {
+    /** {@code jobs} are those of one sweep, in the order of their starts. {@code checks} have succeeded in the foreground. */
+    private static Optional<GpuPause> of(Job.GpuKey gpu, List<JobPart> jobs, List<JobPart> checks) {
         Predicate<JobPart> isHere =
                 job -> job.node().equals(gpu.node()) && job.record().givenGpus().contains(gpu.gpu());
+        JobLabels labels = jobs.getFirst().record().labels();
+        Instant checked = checks.stream()
+                .filter(isHere)
+                .map(JobPart::record)
+                .filter(job -> job.labels().user().equals(labels.user()))
+                .map(JobRecord::begin)
+                .max(Comparator.naturalOrder())
+                .orElse(Instant.MIN);
         List<JobPart> streak = jobs.reversed().stream()
                 .filter(job -> isHere.test(job) && !isIn(job, JobState.STOPPED))
-                .takeWhile(job -> isQuickFailure(job.record()))
+                .takeWhile(job ->
+                        isQuickFailure(job.record()) && job.record().begin().isAfter(checked))
                 .toList();
         if (streak.size() < FAILURES
                 || !isGpuAtFault(
@@ -109,7 +131,8 @@ public record GpuPause(NodeId node, String host, int gpu, String user, long firs
                 last.node(),
                 last.host(),
                 gpu.gpu(),
-                last.record().labels().user(),
+                labels.user(),
+                labels.sweep(),
                 streak.getLast().record().number(),
                 result(last).time().plus(LENGTH)));
     }
@@ -119,13 +142,8 @@ public record GpuPause(NodeId node, String host, int gpu, String user, long firs
         JobPart first = failures.getFirst();
         List<JobPart> healthy =
                 others.stream().filter(job -> didWell(job, failures)).toList();
-        boolean isNodeSuspect = healthy.stream().noneMatch(job -> job.node().equals(first.node()))
-                && healthy.stream()
-                        .anyMatch(job -> job.record()
-                                .submitted()
-                                .plus(Sweeps.GAP)
-                                .isAfter(first.record().submitted()));
-        // Three different errors are those of somebody who is debugging.
+        boolean isNodeSuspect = healthy.stream().noneMatch(job -> job.node().equals(first.node()));
+        // Three different errors come from the jobs' arguments.
         boolean isRepeated = IntStream.range(0, FAILURES)
                 .anyMatch(index -> isAlike(failures.get(index), failures.get((index + 1) % FAILURES)));
         return isRepeated

@@ -52,14 +52,14 @@ public final class GpuProblems {
     /** With a second user, it's a matter for the admin. */
     private static FoundProblem paused(List<GpuPause> ofGpu) {
         GpuPause first = ofGpu.getFirst();
-        Detail users = new Detail.FailingJobs(ofGpu.stream().map(GpuPause::user).toList());
+        List<String> users = ofGpu.stream().map(GpuPause::user).distinct().toList();
         return new FoundProblem(
                 first.node(),
                 new Problem(
-                        ofGpu.size() > 1 ? ProblemKind.FAILS_JOBS : ProblemKind.PAUSED,
+                        users.size() > 1 ? ProblemKind.FAILS_JOBS : ProblemKind.PAUSED,
                         first.gpu(),
                         null,
-                        users,
+                        new Detail.FailingJobs(users),
                         first.host()));
     }
 }

@@ -90,6 +90,11 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
         return labels().stored();
     }
 
+    /** See {@link JobLabels#sweep}. */
+    public String sweep() {
+        return labels().sweep();
+    }
+
     public String user() {
         return labels().user();
     }

@@ -32,6 +32,9 @@ final class JobGrouping {
     /** Nodes of earlier releases report starts to the minute. */
     static final Duration TOGETHER = Duration.ofMinutes(2);
 
+    /** The driver itself takes less GPU memory. */
+    private static final int IDLE_MIB = 1_024;
+
     private static final Duration EXIT_LAG = Duration.ofSeconds(10);
 
     private static final Comparator<JobPart> ORDER = Comparator.comparing(
@@ -150,6 +153,8 @@ final class JobGrouping {
                 .toList();
         boolean isMemoryKnown = reading.processes() != null
                 && own.size() >= pids.size()
+                // The driver's process IDs can be those of another namespace.
+                && (!own.isEmpty() || Objects.requireNonNullElse(reading.memoryUsedMiB(), 0) < IDLE_MIB)
                 && own.stream().allMatch(each -> each.memoryMiB() != null);
         return new JobGpu(
                 gpu.key(),

@@ -95,7 +95,24 @@ public record JobStatus(
 
     /** See {@link JobFindings#afterResult}. */
     public String findingsText() {
-        return JobFindings.afterResult(failureCause(), hiddenCrash());
+        return JobFindings.afterResult(failureCause(), hiddenCrash())
+                + loggedError()
+                        .map(cause -> ", but its log ends with an error (" + cause.describe() + ")")
+                        .orElse("");
+    }
+
+    /** The error at the end of the log of a job that has exited with 0 without using a GPU. */
+    public Optional<FailureCause> loggedError() {
+        return job.records()
+                .filter(_ -> state == JobState.FINISHED)
+                .flatMap(record -> Stream.ofNullable(record.findings().failure()))
+                .findFirst();
+    }
+
+    public Optional<JobFindings.Leftover> leftover() {
+        return job.records()
+                .flatMap(record -> Stream.ofNullable(record.findings().leftover()))
+                .findFirst();
     }
 
     /** Why it has failed, according to its log. On several nodes, the others only lose their connection to the first that fails. */

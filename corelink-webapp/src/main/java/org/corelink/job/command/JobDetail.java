@@ -1,6 +1,7 @@
 package org.corelink.job.command;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,6 +16,7 @@ import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.list.JobEntry;
 import org.corelink.ui.table.CellText;
 import org.corelink.ui.table.StyledLine;
+import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.TerminalTime;
 import org.jspecify.annotations.Nullable;
 
@@ -27,19 +29,27 @@ final class JobDetail {
     private JobDetail() {}
 
     /** {@code "ws2/17 (train.py) failed: exit code 1"}. */
-    static String outcome(JobEntry entry) {
+    static String outcome(JobEntry entry, ClientTerminal terminal) {
         JobStatus status = Objects.requireNonNull(entry.status());
         String result = entry.facts().isResultUnknown() ? "result unknown" : status.resultText();
-        return StyledLine.printable(entry.facts().shortId() + " (" + entry.name() + ") " + entry.stateText()
-                + (status.hiddenCrash().isPresent() || result.isEmpty() ? status.findingsText() : ": " + result));
+        // Scripts read the line of a success as it has always been.
+        result = terminal.columns().isEmpty() && status.loggedError().isPresent()
+                ? Objects.requireNonNull(status.result()).describe()
+                : result;
+        return StyledLine.printable(entry.facts().shortId() + " (" + entry.name() + ") "
+                + (terminal.columns().isPresent() ? entry.shownState() : entry.stateText())
+                + ((status.hiddenCrash().isPresent() && terminal.columns().isEmpty()) || result.isEmpty()
+                        ? status.findingsText()
+                        : ": " + result));
     }
 
     /** {@code command} is empty if the reader may not see it. */
-    static List<String> lines(JobEntry entry, Optional<JobCommand> command, TerminalTime time) {
+    static List<String> lines(JobEntry entry, Optional<JobCommand> command, ClientTerminal terminal, Instant now) {
+        TerminalTime time = new TerminalTime(now, terminal.zone());
         JobStatus status = Objects.requireNonNull(entry.status());
         Job job = status.job();
         JobDetail detail = new JobDetail();
-        detail.lines.add(outcome(entry));
+        detail.lines.add(outcome(entry, terminal));
         detail.add("User", entry.user() + (entry.isUserGuessed() ? " (a guess)" : ""));
         detail.add("Slurm job", job.jobId());
         detail.add(
@@ -82,6 +92,7 @@ final class JobDetail {
                         .collect(Collectors.joining(", ")));
         JobLabels.Stored stored = job.stored();
         if (stored != null) {
+            detail.add("Sweep", stored.sweep().isEmpty() ? "" : "sweep:" + stored.sweep());
             detail.add("Rerun of", stored.rerunOf());
             detail.add("Rerun as", stored.rerunAs());
         }
@@ -105,6 +116,10 @@ final class JobDetail {
 
     /** The result is in the first line, so this only adds which worker failed first. */
     private static String diagnosis(JobStatus status) {
+        if (status.loggedError().isPresent()) {
+            return "It never used a GPU, and its log ends with an error ("
+                    + status.loggedError().get().describe() + ").";
+        }
         return status.workerExits().stream()
                 .findFirst()
                 .filter(_ -> status.job().gpuCount() > 1)

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.search.JobCauses;
 import org.corelink.cluster.search.JobWords;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobRecord;
@@ -25,6 +26,7 @@ import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.list.JobArguments;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
@@ -374,10 +376,34 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
     /** The entries that match a search. A word that is the ID of a job means only that job. See {@link JobWords} for {@code isStrict}. */
     JobList filter(JobList list, String search, boolean isStrict) throws CommandException {
         try {
-            return list.search(search, caller.person(), view, jobs -> new JobWords(this::shortIds, jobs, isStrict));
+            return list.search(
+                    search, caller.person(), view, jobs -> new JobWords(this::shortIds, this::sweepOf, jobs, isStrict));
         } catch (IllegalArgumentException e) {
-            throw CommandException.usage(String.valueOf(e.getMessage()));
+            throw CommandException.usage(
+                    isStrict ? withKeyedTerm(String.valueOf(e.getMessage()), search) : String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Adds how {@code kill} and {@code rerun} select a result, if the search seems to mean one. */
+    static String withKeyedTerm(String message, String search) {
+        return JobCauses.keyedTerm(search)
+                .map(term -> message.replaceFirst("(?<!\\.)$", ".") + " To select jobs by their result, write " + term)
+                .orElse(message);
+    }
+
+    private Optional<String> sweepOf(String word) {
+        try {
+            return records(meanings(word)).values().stream()
+                    .map(job -> job.labels().sweep())
+                    .findFirst();
+        } catch (CommandException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /** See {@link JobArguments}. */
+    Map<String, String> arguments(JobList all) {
+        return JobArguments.of(all.entries(), this::isCallers);
     }
 
     private List<String> shortIds(String word) {
@@ -417,7 +443,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
         requireSlurmsList();
         JobList found = filter(list, String.join(" ", words), isStrict);
         if (!found.hints().isEmpty()) {
-            throw CommandException.usage(found.hints().getFirst());
+            throw CommandException.usage(withKeyedTerm(found.hints().getFirst(), String.join(" ", words)));
         }
         return found.filter(entry -> caller.mayView()
                 || (entry.isOf(caller.user()) && ids(entry).stream().anyMatch(id -> isHere(id) || id.isInSlurm())));

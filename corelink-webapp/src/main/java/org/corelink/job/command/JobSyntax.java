@@ -4,6 +4,7 @@ import static org.corelink.ui.terminal.CommandSyntax.FORWARDED;
 import static org.corelink.ui.terminal.CommandSyntax.JSON;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.UnlistedNode;
@@ -45,7 +46,11 @@ public final class JobSyntax {
             "Print a job's log",
             "Only jobs of corelink run -d have a log. Logs on other nodes are read over SSH. --json prints the log's"
                     + " path. Without an ID, it lists your jobs, or prints the Docker container's log if there is one.",
-            new Operands("ID", false, "A job, such as 17, ws2/17 or slurm/4711."),
+            new Operands(
+                    "ID|SEARCH",
+                    true,
+                    "A job such as 17, ws2/17 or slurm/4711, or a search such as its name. Of several matches, the"
+                            + " last to start is taken."),
             List.of(FOLLOW, TAIL, JSON, FORWARDED, ClientSteps.SINCE),
             List.of("corelink logs 17", "corelink logs -f --tail 20 ws2/17"));
 
@@ -66,9 +71,9 @@ public final class JobSyntax {
     public static final CommandSyntax KILL = new CommandSyntax(
             "kill",
             "Kill running jobs, and cancel queued ones",
-            "Sends SIGTERM to all of a job's processes, and waits up to 10 seconds for them to exit. Admins can also"
-                    + " kill other users' jobs. Other nodes are reached over SSH. --json prints a line for each job."
-                    + " cancel is the same command.",
+            "Sends SIGTERM to a job's GPU processes, then to its helpers, and waits up to 10 seconds for them to exit."
+                + " Admins can also kill other users' jobs. Other nodes are reached over SSH. --json prints a line for"
+                + " each job. cancel is the same command.",
             new Operands(
                     "ID|SEARCH",
                     true,
@@ -87,12 +92,22 @@ public final class JobSyntax {
                     true,
                     "Jobs such as 17 and ws2/17, or a search. A search lists its matches and asks first."),
             List.of(NODE, ALL, YES, JSON, FORWARDED, FOUND),
-            List.of("corelink rerun 17", "corelink rerun failed", "corelink rerun queued --node any"));
+            List.of(
+                    "corelink rerun 17",
+                    "corelink rerun failed",
+                    "corelink rerun cause:oom",
+                    "corelink rerun queued --node any"));
 
     private JobSyntax() {}
 
     /** Lists the jobs that a search has found, and asks unless the user has agreed in advance. {@code verb} starts the question. */
-    static void confirm(String verb, JobList found, CommandArguments given, ClientTerminal terminal, ClientSteps steps)
+    static void confirm(
+            String verb,
+            JobList found,
+            Map<String, String> differing,
+            CommandArguments given,
+            ClientTerminal terminal,
+            ClientSteps steps)
             throws CommandException {
         int count = found.entries().size();
         if (given.has(YES)) {
@@ -107,7 +122,7 @@ public final class JobSyntax {
         } else if (given.has(JSON)) {
             throw CommandException.usage("With --json, a search needs --yes. Nothing was changed.");
         } else {
-            steps.print(JobTable.lines(found, String.join(" ", given.words()), terminal))
+            steps.print(JobTable.lines(found, String.join(" ", given.words()), differing, terminal))
                     .confirm(verb + (count == 1 ? " this job?" : " these " + count + " jobs?"));
         }
     }

@@ -3,12 +3,16 @@ package org.corelink.job.command;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.search.JobQuery;
+import org.corelink.job.FailureCause;
+import org.corelink.job.JobFindings;
+import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobEntry.State;
@@ -27,33 +31,53 @@ public final class JobTable {
     private static final int MIN_TEXT = 8;
     private static final int MAX_NAMED_NODES = 8;
 
-    private static final List<Field> FIELDS = Stream.of(
-                    Stream.of("ID", "STATE").map(title -> new Field(title, false, TextTable.WHOLE)),
-                    Stream.of("USER", "NAME", "NODES").map(title -> new Field(title, false, MIN_TEXT)),
-                    Stream.of("GPUS", "TIME", "UTIL", "VRAM", "CPU", "RAM")
-                            .map(title -> new Field(title, true, TextTable.WHOLE)))
-            .flatMap(fields -> fields)
-            .toList();
+    /** Enough for "out of GPU memory". */
+    private static final int MIN_RESULT = 17;
+
+    /** It is left out if all its cells are empty. */
+    private record JobColumn(Field field, Function<JobEntry, String> cell) {
+        static JobColumn text(String title, int least, Function<JobEntry, String> cell) {
+            return new JobColumn(new Field(title, false, least), cell);
+        }
+
+        static JobColumn number(String title, Function<JobEntry, String> cell) {
+            return new JobColumn(new Field(title, true, TextTable.WHOLE), cell);
+        }
+    }
 
     private final JobList list;
     private final ClientTerminal terminal;
     private final boolean alwaysHasIds;
+    private final Map<String, String> arguments;
 
-    private JobTable(JobList list, ClientTerminal terminal, boolean alwaysHasIds) {
+    private JobTable(JobList list, Map<String, String> arguments, ClientTerminal terminal, boolean alwaysHasIds) {
+        this.arguments = arguments;
         this.alwaysHasIds = alwaysHasIds;
         this.list = list;
         this.terminal = terminal;
     }
 
-    /** The lines to print for the result of a search, which may be empty. */
-    public static List<String> lines(JobList list, String search, ClientTerminal terminal) {
-        return lines(list, search, counts(list, "in the last " + list.period().text()), terminal, false);
+    /** The lines to print for the result of a search, which may be empty. See {@link JobArguments} for {@code arguments}. */
+    public static List<String> lines(
+            JobList list, String search, Map<String, String> arguments, ClientTerminal terminal) {
+        return lines(
+                list,
+                search,
+                counts(list, "in the last " + list.period().text(), terminal),
+                arguments,
+                terminal,
+                false);
     }
 
     /** The same with another summary. */
     static List<String> lines(
-            JobList list, String search, List<String> counts, ClientTerminal terminal, boolean alwaysHasIds) {
-        JobTable table = new JobTable(list, terminal, alwaysHasIds);
+            JobList list,
+            String search,
+            List<String> counts,
+            Map<String, String> arguments,
+            ClientTerminal terminal,
+            boolean alwaysHasIds) {
+        JobTable table = new JobTable(list, arguments, terminal, alwaysHasIds);
         List<String> lines = new ArrayList<>();
         List<String> sentences = new ArrayList<>();
         if (list.entries().isEmpty()) {
@@ -83,19 +107,76 @@ public final class JobTable {
                 : "No jobs are visible from this node.";
     }
 
-    private Stream<String> cells(JobEntry entry) {
-        Stream<String> texts = Stream.of(
-                entry.facts().shortId().isEmpty() && alwaysHasIds
-                        ? "-"
-                        : entry.facts().shortId(),
-                entry.stateText(),
-                entry.user().isEmpty() ? Cell.UNKNOWN.text() : entry.user() + (entry.isUserGuessed() ? "?" : ""),
-                entry.name().isEmpty() ? "-" : entry.name(),
-                entry.placeText(),
-                entry.gpus() == null ? Cell.UNKNOWN.text() : entry.gpus().toString());
-        Stream<String> numbers =
-                JobCells.compact(entry, list.time()).texts().stream().skip(1);
-        return Stream.concat(texts, numbers);
+    /** Scripts read a pipe's columns by their positions, so these never change. */
+    private List<JobColumn> columns(TerminalTime time) {
+        boolean isPipe = terminal.columns().isEmpty();
+        Function<JobEntry, JobCells> cells = entry -> JobCells.compact(entry, list.time(), !isPipe);
+        return List.of(
+                JobColumn.text(
+                        "ID",
+                        TextTable.WHOLE,
+                        entry -> entry.facts().shortId().isEmpty() && alwaysHasIds
+                                ? "-"
+                                : entry.facts().shortId()),
+                JobColumn.text("STATE", TextTable.WHOLE, isPipe ? JobEntry::stateText : JobEntry::shownState),
+                JobColumn.text(
+                        "USER",
+                        MIN_TEXT,
+                        entry -> entry.user().isEmpty()
+                                ? Cell.UNKNOWN.text()
+                                : entry.user() + (entry.isUserGuessed() ? "?" : "")),
+                JobColumn.text(
+                        "NAME",
+                        isPipe ? MIN_TEXT : 2 * MIN_TEXT,
+                        entry -> entry.name().isEmpty() ? "-" : entry.name()),
+                JobColumn.text(
+                        "ARGUMENTS", 3 * MIN_TEXT, entry -> isPipe ? "" : arguments.getOrDefault(entry.id(), "")),
+                JobColumn.text("CAUSE", MIN_RESULT, entry -> isPipe ? "" : cause(entry)),
+                JobColumn.text("NODES", MIN_TEXT, JobEntry::placeText),
+                JobColumn.number("GPUS", entry -> Objects.toString(entry.gpus(), Cell.UNKNOWN.text())),
+                JobColumn.number("TIME", cells.andThen(JobCells::runtime)),
+                JobColumn.number("UTIL", cells.andThen(JobCells::utilization)),
+                JobColumn.number("VRAM", cells.andThen(JobCells::gpuMemory)),
+                JobColumn.number("CPU", isPipe ? cells.andThen(JobCells::cpu) : _ -> ""),
+                JobColumn.number("RAM", isPipe ? cells.andThen(JobCells::ram) : _ -> ""),
+                JobColumn.number(
+                        "ENDED",
+                        entry -> isPipe || entry.group() != State.FINISHED || entry.end() == null
+                                ? ""
+                                : time.format(entry.end())));
+    }
+
+    private static String cause(JobEntry entry) {
+        if (entry.state() != State.FAILED && entry.state() != State.STOPPED) {
+            return "";
+        }
+        JobStatus status = entry.status();
+        return status == null || status.result() == null
+                ? entry.detail().replaceAll("^Result: |\\.$", "")
+                : status.failureCause()
+                        .map(FailureCause::describe)
+                        .orElse(status.result().describe());
+    }
+
+    /** In a terminal, a job that is over only has one for what its state and cause don't say. */
+    private String detail(JobEntry entry, TerminalTime time) {
+        if (terminal.columns().isEmpty()) {
+            return (entry.describe(time::format)
+                            + (alwaysHasIds && arguments.containsKey(entry.id())
+                                    ? " Arguments: " + arguments.get(entry.id())
+                                    : ""))
+                    .strip();
+        }
+        if (entry.group() != State.FINISHED) {
+            return entry.describe(time::format);
+        }
+        JobStatus status = entry.status();
+        return status != null
+                        && (status.hiddenCrash().isPresent()
+                                || status.loggedError().isPresent()
+                                || !status.conflicts().isEmpty())
+                ? entry.detail()
+                : "";
     }
 
     private List<String> rows() {
@@ -107,14 +188,19 @@ public final class JobTable {
                 .orElse(0);
         int first = !alwaysHasIds && (longestId == 0 || longestId > width / 4) ? 1 : 0;
         TerminalTime time = new TerminalTime(list.time(), terminal.zone());
+        List<JobColumn> columns = columns(time).stream()
+                .skip(first)
+                .filter(column -> list.entries().stream().map(column.cell).anyMatch(cell -> !cell.isEmpty()))
+                .toList();
         List<Entry> rows = list.entries().stream()
                 .map(entry -> new Entry(
-                        cells(entry).skip(first).toList(),
+                        columns.stream().map(column -> column.cell.apply(entry)).toList(),
                         List.of(Style.PLAIN, style(entry)).subList(first, 2),
-                        entry.describe(time::format),
+                        detail(entry, time),
                         List.of()))
                 .toList();
-        return TextTable.of(terminal).lines(FIELDS.subList(first, FIELDS.size()), rows);
+        return TextTable.of(terminal)
+                .lines(columns.stream().map(JobColumn::field).toList(), rows);
     }
 
     private static Style style(JobEntry entry) {
@@ -124,16 +210,20 @@ public final class JobTable {
             case FAILED -> Style.BAD;
             case QUEUED, RESERVED, ALLOCATED -> Style.PLAIN;
             case FINISHED ->
-                entry.status() != null && entry.status().hiddenCrash().isPresent() ? Style.WARNING : Style.FAINT;
+                entry.status() != null && entry.status().hiddenCrash().isPresent() ? Style.BAD : Style.FAINT;
             case UNKNOWN, STOPPED -> Style.FAINT;
         };
     }
 
     /** {@code span} says when the finished jobs ended. */
-    static List<String> counts(JobList list, String span) {
+    static List<String> counts(JobList list, String span, ClientTerminal terminal) {
         return JobList.groups().stream()
                 .filter(group -> list.count(group) > 0)
-                .map(group -> Quantity.count(list.count(group)) + " " + group.key()
+                .map(group -> (group == State.FINISHED && terminal.columns().isPresent()
+                                ? JobFindings.countCauses(list.entries().stream()
+                                        .filter(entry -> entry.isIn(group))
+                                        .map(JobEntry::shownState))
+                                : Quantity.count(list.count(group)) + " " + group.key())
                         + (group == State.FINISHED ? " " + span : ""))
                 .toList();
     }

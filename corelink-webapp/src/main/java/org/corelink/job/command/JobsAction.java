@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
@@ -41,7 +42,8 @@ import org.corelink.ui.terminal.TerminalTime;
 
 /** One call of {@code corelink jobs}. */
 @Impure
-public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTerminal terminal) {
+public record JobsAction(
+        JobLookup jobs, CommandArguments arguments, ClientTerminal terminal, Function<JobRecord, String> output) {
     /** The short list has so many of the caller's results, and of each user's queued jobs. */
     private static final int SHORT_ROWS = 10;
 
@@ -58,10 +60,10 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
         if (options.form() == Form.TERMINAL && search.isEmpty() && options.isUsualPeriod()) {
             return shortList();
         }
+        JobList all = ids.isEmpty() ? jobs.list(options.period()) : jobs.listWith(ids);
         JobList found = ids.isEmpty()
-                ? options.limit(jobs.filter(jobs.list(options.period()), search, false))
-                : jobs.listWith(ids)
-                        .filter(entry -> JobLookup.ids(entry).stream().anyMatch(ids::contains));
+                ? options.limit(jobs.filter(all, search, false))
+                : all.filter(entry -> JobLookup.ids(entry).stream().anyMatch(ids::contains));
         List<String> notes = new ArrayList<>();
         if (found.entries().isEmpty() && search.matches("[0-9]{1,18}")) {
             notes.add(jobs.self().name() + " has no job " + search + ". IDs on other nodes look like ws2/17.");
@@ -78,7 +80,7 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
             jobs.slurm().failure().ifPresent(notes::add);
         }
         notes.removeIf(String::isEmpty);
-        return new LocalReply(0, text(found, search, !ids.isEmpty(), options), String.join("\n", notes));
+        return new LocalReply(0, text(found, all, search, !ids.isEmpty(), options), String.join("\n", notes));
     }
 
     /** How many more matches a terminal would get. */
@@ -145,13 +147,20 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
         return ids;
     }
 
-    private String text(JobList list, String search, boolean showsCommands, JobsOptions options) {
+    private String text(JobList list, JobList all, String search, boolean showsCommands, JobsOptions options) {
         return options.form() == Form.JSON
                 ? new String(
                         JobListJson.write(
                                 list, jobs.view(), entry -> jobs.command(entry).filter(_ -> showsCommands)),
                         StandardCharsets.UTF_8)
-                : String.join("\n", options.lines(list, search));
+                : String.join(
+                        "\n",
+                        options.lines(
+                                list,
+                                search,
+                                options.form() == Form.TERMINAL || options.form() == Form.LONG
+                                        ? jobs.arguments(all)
+                                        : Map.of()));
     }
 
     /** Only the job's node knows its command and log. A script gets this node's copy, which needs no SSH. */
@@ -162,8 +171,12 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
         List<String> known = list.entries().stream()
                 .findFirst()
                 .map(entry -> isDetailed
-                        ? JobDetail.lines(entry, jobs.command(entry), new TerminalTime(jobs.now(), terminal.zone()))
-                        : text(list, "", true, options).lines().toList())
+                        ? JobDetail.lines(
+                                entry,
+                                jobs.command(entry).map(command -> withOutput(command, id)),
+                                terminal,
+                                jobs.now())
+                        : text(list, list, "", true, options).lines().toList())
                 .orElse(List.of());
         NodeView node = id.isInSlurm()
                 ? jobs.self()
@@ -203,6 +216,16 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
                 .reply();
     }
 
+    private JobRecord.JobCommand withOutput(JobRecord.JobCommand command, JobId id) {
+        return jobs.records(List.of(id)).values().stream()
+                .filter(jobs::isCallers)
+                .map(output)
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .map(command::withLogEnd)
+                .orElse(command);
+    }
+
     /** Active jobs, and the caller's results of a day with the failures first. */
     private LocalReply shortList() {
         String user = jobs.caller().person();
@@ -236,12 +259,12 @@ public record JobsAction(JobLookup jobs, CommandArguments arguments, ClientTermi
         JobList rows = list.filter(
                 entry -> entry.queue() == null || queued.merge(entry.user(), 1, Integer::sum) <= SHORT_ROWS);
         List<String> counts = new ArrayList<>(
-                JobTable.counts(list.filter(entry -> entry.state().group() != JobEntry.State.FINISHED), ""));
+                JobTable.counts(list.filter(entry -> entry.state().group() != JobEntry.State.FINISHED), "", terminal));
         if (!results.isEmpty()) {
             counts.add(Quantity.count(results.size()) + " of yours ended in the last 24 hours, "
                     + Quantity.count(Objects.requireNonNull(failed.get(true)).size()) + " failed");
         }
-        List<String> lines = new ArrayList<>(JobTable.lines(rows, "", counts, terminal, false));
+        List<String> lines = new ArrayList<>(JobTable.lines(rows, "", counts, jobs.arguments(list), terminal, false));
         if (rows.entries().size() < list.entries().size() || shown.size() < results.size()) {
             lines.addAll(TextTable.wrap(
                     "For the rest, add a search such as mine, queued or failed, or --all.",

@@ -84,7 +84,7 @@ public record JobsOptions(
     }
 
     /** Standard output, for any form but JSON. */
-    public List<String> lines(JobList list, String search) {
+    public List<String> lines(JobList list, String search, Map<String, String> arguments) {
         if (form == Form.IDS) {
             return list.entries().stream()
                     .map(entry -> StyledLine.printable(entry.facts().shortId()))
@@ -94,7 +94,8 @@ public record JobsOptions(
         String span = since == null
                 ? "in the last " + list.period().text()
                 : "since " + new TerminalTime(list.time(), terminal.zone()).format(since);
-        return JobTable.lines(list, search, JobTable.counts(list, span), terminal, form == Form.LONG);
+        return JobTable.lines(
+                list, search, JobTable.counts(list, span, terminal), arguments, terminal, form == Form.LONG);
     }
 
     /** What standard output leaves out, as lines for standard error. {@code older} is the number of earlier matches that a terminal would get. */

@@ -51,7 +51,8 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
     }
 
     private LocalReply search(List<String> words) throws CommandException, InterruptedException {
-        JobList matches = JobLookup.unfinished(jobs.search(jobs.list(JobPeriod.HOUR), words, true));
+        JobList all = jobs.list(JobPeriod.HOUR);
+        JobList matches = JobLookup.unfinished(jobs.search(all, words, true));
         JobList found = matches.filter(entry -> !JobLookup.ids(entry).isEmpty()
                 && (jobs.caller().isAdmin() || entry.isOf(jobs.caller().person())));
         int count = found.entries().size();
@@ -71,7 +72,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
             steps.warn("Skipping the matching jobs of other users, and those on nodes of an earlier release: "
                     + (matches.entries().size() - count));
         }
-        JobSyntax.confirm("Kill", found, arguments, terminal, steps);
+        JobSyntax.confirm("Kill", found, jobs.arguments(all), arguments, terminal, steps);
         return steps.next(passOn(ids)).reply();
     }
 

@@ -2,15 +2,20 @@ package org.corelink.job.command;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.JobResult;
+import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.list.JobPeriod;
 import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
@@ -25,13 +30,16 @@ import org.corelink.ui.terminal.LocalReply;
 @Impure
 public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Map<Long, RunningProcess>> processes) {
     public LocalReply run() throws CommandException {
-        if (!JobLookup.areIds(arguments.words())) {
+        if (String.join("", arguments.words()).isBlank()) {
             throw CommandException.usage(
                     "Name a job by its ID, such as 17 or ws2/17. To list your jobs: corelink jobs mine");
         }
         Optional<String> lines = arguments.get(JobSyntax.TAIL);
         if (lines.filter(text -> !text.matches("[0-9]{1,9}")).isPresent()) {
             throw CommandException.usage("--tail needs a number of lines, such as 20.");
+        }
+        if (!JobLookup.areIds(arguments.words())) {
+            return search();
         }
         Optional<Instant> since = ClientSteps.since(arguments);
         List<JobId> ids = jobs.locate(
@@ -42,9 +50,7 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
             throw CommandException.usage("logs takes one job at a time.");
         }
         JobId id = ids.getFirst();
-        List<String> passed = new ArrayList<>(JobSyntax.arguments(
-                arguments, List.of(JobSyntax.FOLLOW, CommandSyntax.JSON, CommandSyntax.FORWARDED), ids));
-        lines.ifPresent(count -> passed.add(JobSyntax.TAIL.name() + "=" + count));
+        List<String> passed = passOn(ids);
         if (id.isInSlurm()) {
             return withoutRecord(id, lines.orElse("+1"), passed);
         }
@@ -90,6 +96,37 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
                         Optional.ofNullable(processes.get().get(id.number()))
                                 .filter(_ -> arguments.has(JobSyntax.FOLLOW)))
                 .reply();
+    }
+
+    private List<String> passOn(List<JobId> ids) {
+        List<String> passed = new ArrayList<>(JobSyntax.arguments(
+                arguments, List.of(JobSyntax.FOLLOW, CommandSyntax.JSON, CommandSyntax.FORWARDED), ids));
+        arguments.get(JobSyntax.TAIL).ifPresent(count -> passed.add(JobSyntax.TAIL.name() + "=" + count));
+        return passed;
+    }
+
+    /** A whole name goes before a part of one, so {@code lr-1} doesn't give the log of {@code lr-10}. */
+    private LocalReply search() throws CommandException {
+        List<Job> own = jobs.search(jobs.list(JobPeriod.ALL), arguments.words(), false).entries().stream()
+                .flatMap(entry -> Stream.ofNullable(entry.status()))
+                .map(JobStatus::job)
+                .filter(job -> job.isDetached()
+                        && jobs.isCallers(job.parts().getFirst().record()))
+                .toList();
+        List<Job> named = own.stream()
+                .filter(job -> arguments.words().contains(job.name()))
+                .toList();
+        List<Job> found = named.isEmpty() ? own : named;
+        Job job = found.stream()
+                .max(Comparator.comparing(Job::hasStarted).thenComparing(Job::start))
+                .orElseThrow(() -> CommandException.usage(
+                        "None of your detached jobs matches this search. To list your jobs: corelink jobs mine"));
+        ClientSteps steps = new ClientSteps();
+        if (found.size() > 1) {
+            steps.warn(
+                    found.size() + " jobs match. This is the log of " + job.title() + ". For another one, use its ID.");
+        }
+        return steps.next(passOn(List.of(JobId.of(job.parts().getFirst())))).reply();
     }
 
     private void requireOwner(JobId id, JobRecord record) throws CommandException {

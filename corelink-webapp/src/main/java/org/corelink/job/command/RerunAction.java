@@ -41,7 +41,8 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
 
     private LocalReply search(List<String> words) throws CommandException {
         boolean isAll = arguments.has(JobSyntax.ALL);
-        JobList own = jobs.search(jobs.list(isAll ? JobPeriod.ALL : JobPeriod.DAY), words, true)
+        JobList all = jobs.list(isAll ? JobPeriod.ALL : JobPeriod.DAY);
+        JobList own = jobs.search(all, words, true)
                 .filter(entry ->
                         entry.status() != null && entry.isOf(jobs.caller().user()));
         JobList found = own.filter(entry -> reasonToSkip(entry).isEmpty());
@@ -58,15 +59,17 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                     CommandException.FAILED,
                     !skipped.isEmpty()
                             ? "Nothing to rerun. Your matching jobs: " + skipped + "."
-                            : "None of your jobs matches this search."
-                                    + (isAll ? "" : " For those that ended more than 24 hours ago, add --all.")
-                                    + jobs.adviceOnNames(words));
+                            : JobLookup.withKeyedTerm(
+                                    "None of your jobs matches this search."
+                                            + (isAll ? "" : " For those that ended more than 24 hours ago, add --all.")
+                                            + jobs.adviceOnNames(words),
+                                    String.join(" ", words)));
         }
         ClientSteps steps = new ClientSteps();
         if (!skipped.isEmpty()) {
             steps.warn("Skipping some of your matching jobs: " + skipped + ".");
         }
-        JobSyntax.confirm("Rerun", found, arguments, terminal, steps);
+        JobSyntax.confirm("Rerun", found, jobs.arguments(all), arguments, terminal, steps);
         List<JobId> ids = found.entries().stream()
                 .sorted(Comparator.comparing(
                         entry -> Objects.requireNonNull(entry.status()).job().submitted()))

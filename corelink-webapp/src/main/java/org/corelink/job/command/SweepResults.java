@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
+import org.corelink.job.cluster.JobBatches;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.Replicas;
-import org.corelink.job.cluster.Sweeps;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
@@ -34,7 +34,7 @@ public record SweepResults(ReportedResults reported, Supplier<Map<Long, RunningP
                         jobs.now().minus(Replicas.KEPT),
                         part -> users.contains(part.record().labels().user())));
         jobs.slurm().unrecorded().forEach(job -> parts.addAll(job.status().job().parts()));
-        return Sweeps.find(parts, part -> part.record().labels().user()).stream()
+        return JobBatches.find(parts, part -> part.record().labels().user()).stream()
                 .filter(sweep -> sweep.stream().map(JobId::of).anyMatch(active::contains))
                 .flatMap(List::stream)
                 .filter(part -> isUnreported(part, jobs))

@@ -25,6 +25,7 @@ import org.corelink.node.machine.KernelLog;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.ClientSteps;
+import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.CommandArguments;
 import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.CommandSyntax;
@@ -33,7 +34,7 @@ import org.corelink.ui.terminal.SshTarget;
 
 /** One call of {@code corelink wait}. It reports the first jobs that are over, and has the client ask again for the rest. */
 @Impure
-public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResults sweeps) {
+public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResults sweeps, ClientTerminal terminal) {
 
     /** A job that was just submitted to another node is listed here within this time, and one that has exited is over. */
     private static final Duration ARRIVAL = Duration.ofSeconds(2);
@@ -61,7 +62,7 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
             steps.print(List.of(
                             arguments.has(CommandSyntax.JSON)
                                     ? JobListJson.line(entry, jobs.view())
-                                    : JobDetail.outcome(entry)))
+                                    : JobDetail.outcome(entry, terminal)))
                     .exitCode(exitCode(result));
             reported.addAll(JobLookup.ids(entry));
             done++;

@@ -34,11 +34,13 @@ import org.corelink.job.reservation.ReservationService;
 import org.corelink.job.reservation.ReservationService.Accounts;
 import org.corelink.job.reservation.ReservationServlet;
 import org.corelink.job.reservation.SimulatedPlans;
+import org.corelink.job.run.JobOutput;
 import org.corelink.job.run.Placement;
 import org.corelink.job.run.QueueServer;
 import org.corelink.job.run.RunService;
 import org.corelink.job.run.RunnerUnit;
 import org.corelink.job.run.SlurmService;
+import org.corelink.job.run.SweepIds;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.AllocationWatch;
@@ -133,9 +135,12 @@ public final class Reserving implements Feature {
                                 runs,
                                 recorder.orElseThrow(),
                                 accounts,
-                                new SlurmService(listing, jobs, recorder.orElseThrow(), runs.messages()))
+                                new SlurmService(listing, jobs, recorder.orElseThrow(), runs.messages()),
+                                new SweepIds((since, filter) ->
+                                        console.get(JobTracker.class).records(since, filter)))
                         .commands())
                 .orElse(List.of());
+        queue.ifPresent(runs -> console.add(JobOutput.class, runs.output()));
         queue.ifPresent(QueueServer::start);
     }
 

@@ -1,6 +1,7 @@
 package org.corelink.job.kill;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -45,6 +46,8 @@ import org.jspecify.annotations.Nullable;
 @Impure
 public final class JobKiller {
     private static final System.Logger LOG = System.getLogger(JobKiller.class.getName());
+
+    private static final Duration POLL = Duration.ofMillis(200);
 
     private final Optional<JobRecorder> recorder;
     private final Optional<ProcessEnder> ender;
@@ -167,14 +170,15 @@ public final class JobKiller {
         for (Job job : refreshed(cancellation.others)) {
             KillPlan plan = planFor(job, caller, rule);
             if (plan.obstacle() != null && plan.obstacle() != Obstacle.NO_PROCESS) {
-                steps.warn(refusal(requester, job, plan.obstacle(), isForced)).exitCode(CommandException.FAILED);
+                steps.warn(refusal(requester, job, plan.obstacle(), isForced) + plan.describeSpared())
+                        .exitCode(CommandException.FAILED);
                 refused.add(job);
             } else {
                 plans.put(job, plan);
             }
         }
         for (Map.Entry<Job, KillPlan> each : plans.entrySet()) {
-            signalFor(caller, each.getKey(), each.getValue().processes(), isForced, steps);
+            signalFor(caller, each.getKey(), each.getValue(), isForced, steps);
         }
         return refused;
     }
@@ -196,19 +200,29 @@ public final class JobKiller {
             }
             return caller.mayView() ? rule.judge(owner.user(), owner.evidence(), uid) : Verdict.FORBIDDEN;
         });
-        return canSignal(caller, plan.processes()) ? plan : plan.byServer(ender.isPresent());
+        KillPlan possible = canSignal(caller, plan.processes()) ? plan : plan.byServer(ender.isPresent());
+        if (possible.equals(plan)) {
+            return plan;
+        }
+        KillPlan own = plan(job, owner -> KillJobForm.uid(owner) == caller.uid() ? Verdict.ALLOWED : Verdict.FORBIDDEN);
+        return own.obstacle() == null ? own : possible;
     }
 
-    private void signalFor(Caller caller, Job job, List<RunningProcess> processes, boolean isForced, ClientSteps steps)
+    private void signalFor(Caller caller, Job job, KillPlan plan, boolean isForced, ClientSteps steps)
             throws InterruptedException {
+        List<RunningProcess> processes = plan.processes();
+        if (!plan.spared().isEmpty()) {
+            steps.warn("Only your own processes of " + job.shortId() + " get the signal." + plan.describeSpared());
+        }
         Requester requester = Requester.of(caller);
         if (canSignal(caller, processes)) {
             for (RunningProcess process : processes) {
                 recorder.ifPresent(records -> records.onKill(process));
                 audit(requester, job, process, signalName(isForced), "sent by the command");
             }
-            steps.signal(processes, isForced);
-        } else if (signal(job, processes, isForced, requester).size() < processes.size()) {
+            SignalOrder order = SignalOrder.of(plan, isForced);
+            steps.signal(order.first(), isForced).signalLater(order.awaited(), order.later(), SignalOrder.MAX_DELAY);
+        } else if (signal(job, plan, isForced, requester).size() < processes.size()) {
             steps.warn("Couldn't signal all processes of " + job.shortId() + ". CoreLink's log has the details.")
                     .exitCode(CommandException.FAILED);
         }
@@ -237,8 +251,31 @@ public final class JobKiller {
         audit(requester, job, null, signalName(isForced), "refused: " + EnumWords.spaced(obstacle));
     }
 
-    /** Has the server send the signals. Returns the processes that got one, or had already exited. */
-    List<RunningProcess> signal(Job job, List<RunningProcess> processes, boolean isForced, Requester requester)
+    /** Has the server send the signals. Returns the processes that got one, had already exited, or get theirs later. */
+    List<RunningProcess> signal(Job job, KillPlan plan, boolean isForced, Requester requester)
+            throws InterruptedException {
+        SignalOrder order = SignalOrder.of(plan, isForced);
+        List<RunningProcess> signaled = signalAll(job, order.first(), isForced, requester);
+        if (signaled.addAll(order.later())) {
+            Thread.ofPlatform().daemon().name("job-kill").start(() -> signalLater(job, order, requester));
+        }
+        return signaled;
+    }
+
+    private void signalLater(Job job, SignalOrder order, Requester requester) {
+        long deadline = System.nanoTime() + SignalOrder.MAX_DELAY.toNanos();
+        try {
+            while (order.awaited().stream().anyMatch(RunningProcess::isThere) && System.nanoTime() - deadline < 0) {
+                Thread.sleep(POLL);
+            }
+            var _ = signalAll(job, order.later(), false, requester);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private List<RunningProcess> signalAll(
+            Job job, List<RunningProcess> processes, boolean isForced, Requester requester)
             throws InterruptedException {
         List<RunningProcess> signaled = new ArrayList<>();
         for (RunningProcess process : processes) {

@@ -18,7 +18,6 @@ import org.corelink.job.JobState;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
-import org.corelink.job.cluster.Sweeps;
 import org.corelink.job.kill.KillPlan.Obstacle;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
@@ -76,7 +75,7 @@ public final class KillJobServlet extends FormServlet {
             attempt.askForPassword(problem);
             redirect(request, response, page);
         } else {
-            attempt.send(plan.processes());
+            attempt.send(plan);
             redirect(request, response, page);
         }
     }
@@ -104,15 +103,16 @@ public final class KillJobServlet extends FormServlet {
                     request.isUserInRole(Role.ADMIN.roleName()) || job.user().equalsIgnoreCase(request.getRemoteUser());
             return KilledJob.of(request.getSession(), job.id())
                     .filter(before -> isStillAllowed && before.mayForce(System.nanoTime()))
-                    .map(before -> new KillPlan(before.survivors(), null))
+                    .map(before -> new KillPlan(before.survivors(), null, List.of(), List.of()))
                     .orElse(KillPlan.blocked(Obstacle.FORBIDDEN));
         }
 
-        void send(List<RunningProcess> processes) throws InterruptedException {
+        void send(KillPlan plan) throws InterruptedException {
+            List<RunningProcess> processes = plan.processes();
             if (processes.isEmpty()) {
                 return;
             }
-            List<RunningProcess> signaled = killer.signal(job, processes, isForced, requester());
+            List<RunningProcess> signaled = killer.signal(job, plan, isForced, requester());
             new KilledJob(job.id(), signaled, processes.size() - signaled.size(), isForced, System.nanoTime())
                     .storeIn(request.getSession());
         }
@@ -151,13 +151,15 @@ public final class KillJobServlet extends FormServlet {
             return text(request, "sweep").equals("true");
         }
 
-        /** A job joins a sweep while one of its jobs is queued, so a user's queued jobs are all in the same one. */
         private List<Job> queuedInSweep() {
             return console.get(JobTracker.class).all().stream()
                     .filter(status -> status.state() == JobState.QUEUED)
                     .map(JobStatus::job)
                     .filter(each -> each.user().equals(job.user())
-                            && each.parts().stream().allMatch(part -> Sweeps.mayJoin(part) && killer.isHere(part)))
+                            && (job.sweep().isEmpty()
+                                    ? each.hasId(job.id())
+                                    : each.sweep().equals(job.sweep()))
+                            && each.parts().stream().allMatch(killer::isHere))
                     .toList();
         }
 

@@ -12,7 +12,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.kill.KillRule.Verdict;
-import org.corelink.job.local.RunRequest;
+import org.corelink.job.queue.HostPrograms;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.gpu.GpuProcess.Owner;
 import org.corelink.node.gpu.source.ProcOwners;
@@ -23,19 +23,28 @@ import org.corelink.node.linux.ProcessTree;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.owner.ProcessContainer;
 import org.corelink.shared.Impure;
+import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The processes of this node that killing a job signals, or why it can't be killed here. The confirmation and the request both use it.
  *
- * <p>{@link KillRule} must allow every GPU process. Their launchers and children are included only if they have the same account and
+ * <p>{@link KillRule} decides about each GPU process. Their launchers and children are included only if they have the same account and
  * container as one of them, so the same proof of ownership covers them.
  *
  * @param processes launchers first, because they would restart their workers; empty if there is an obstacle
  * @param obstacle null if the job can be killed
+ * @param workers those of the processes that use a GPU
+ * @param spared the processes of the job that the user may not signal
  */
 @Impure
-record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
+record KillPlan(
+        List<RunningProcess> processes,
+        @Nullable Obstacle obstacle,
+        List<RunningProcess> workers,
+        List<RunningProcess> spared) {
+    private static final int SHORT_ID = 12;
+
     enum Obstacle {
         SLURM,
         ELSEWHERE,
@@ -47,7 +56,20 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
     }
 
     static KillPlan blocked(Obstacle obstacle) {
-        return new KillPlan(List.of(), obstacle);
+        return new KillPlan(List.of(), obstacle, List.of(), List.of());
+    }
+
+    /** What the signals leave running, and how to stop it, with a leading space; empty for nothing. */
+    String describeSpared() {
+        return spared.stream()
+                .map(process -> ProcessContainer.of(LinuxProcess.of(process.pid()))
+                        .map(container -> "If its container goes on and is yours, stop it with: " + container.program()
+                                + " kill " + PrintableText.cut(container.id(), SHORT_ID))
+                        .orElse("Process " + process.pid()
+                                + " belongs to another account, so ask an admin to stop it."))
+                .distinct()
+                .map(text -> " " + text)
+                .collect(Collectors.joining());
     }
 
     /**
@@ -79,20 +101,34 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
                         owners(self, workerPids(job, self.id())).stream())
                 .toList();
         List<Verdict> verdicts = owners.stream().map(rule).toList();
-        if (verdicts.contains(Verdict.FORBIDDEN) || verdicts.contains(Verdict.ONLY_GUESSED)) {
-            return blocked(verdicts.contains(Verdict.FORBIDDEN) ? Obstacle.FORBIDDEN : Obstacle.GUESSED);
+        List<RunningProcess> allowed = processes(owners.stream().filter(owner -> rule.apply(owner) == Verdict.ALLOWED));
+        List<RunningProcess> spared = processes(owners.stream().filter(owner -> !allowed.contains(owner.running())));
+        if (allowed.isEmpty()) {
+            return new KillPlan(
+                    List.of(),
+                    spared.isEmpty()
+                            ? Obstacle.NO_PROCESS
+                            : verdicts.contains(Verdict.FORBIDDEN) ? Obstacle.FORBIDDEN : Obstacle.GUESSED,
+                    List.of(),
+                    spared);
         }
-        List<RunningProcess> workers = owners.stream()
-                .map(owner -> Objects.requireNonNull(owner.running()))
-                .distinct()
-                .toList();
-        if (workers.isEmpty()) {
-            return blocked(Obstacle.NO_PROCESS);
-        }
-        return new KillPlan(tree(job.pids(self.id()), workers, foreign), null);
+        Set<Long> onGpus = workerPids(job, self.id());
+        return new KillPlan(
+                tree(job.pids(self.id()), allowed, foreign),
+                null,
+                allowed.stream()
+                        .filter(process -> onGpus.contains(process.pid()))
+                        .toList(),
+                spared);
     }
 
-    /** The command, and what it has left running in the background. Only their environment leads back to it. */
+    private static List<RunningProcess> processes(Stream<Owner> owners) {
+        return owners.map(owner -> Objects.requireNonNull(owner.running()))
+                .distinct()
+                .toList();
+    }
+
+    /** The command, and what it has left running in the background.  */
     private static Stream<RunningProcess> ofRun(RunningProcess command, Set<Long> foreign) {
         Set<Long> spared = ProcessTree.scan().below(foreign, Set.of());
         foreign.forEach(pid -> spared.addAll(ancestors(pid)));
@@ -100,8 +136,7 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
                 .filter(process -> !spared.contains(process.pid()))
                 .flatMap(process -> RunningProcess.find(process.pid()).stream())
                 .filter(process -> process.uid() == command.uid() && process.start() >= command.start())
-                .filter(process -> RunRequest.run(command)
-                        .equals(LinuxProcess.of(process.pid()).environment().get(RunRequest.VARIABLE)));
+                .filter(process -> HostPrograms.isStartedBy(command, LinuxProcess.of(process.pid())));
         return Stream.concat(Stream.of(command).filter(RunningProcess::isThere), started);
     }
 
@@ -164,7 +199,7 @@ record KillPlan(List<RunningProcess> processes, @Nullable Obstacle obstacle) {
         return List.copyOf(found);
     }
 
-    private static List<Long> ancestors(long pid) {
+    static List<Long> ancestors(long pid) {
         return LinuxProcess.of(pid)
                 .withAncestors()
                 .skip(1)

@@ -39,15 +39,25 @@ public record JobCells(String waited, String runtime, String utilization, String
                 text(metrics.ramBytes(), JobCells::gigabytes, missing));
     }
 
-    /** The same without spaces, for the terminal: {@code 4h12m}, {@code 38.5G}. */
-    public static JobCells compact(JobEntry entry, Instant now) {
+    /** The same without spaces, for the terminal: {@code 4h12m}, {@code 38.5G}. With totals, a job that is over has its mean and peak. */
+    public static JobCells compact(JobEntry entry, Instant now, boolean hasTotals) {
+        JobSummary summary =
+                hasTotals && entry.status() != null && entry.status().state().isOver()
+                        ? entry.status().job().summary()
+                        : JobSummary.UNKNOWN;
         Metrics metrics = entry.metrics();
         String missing = entry.state().isActive() ? Cell.UNKNOWN.text() : "-";
         return new JobCells(
                 text(entry.waited(now), JobCells::shortDuration, "-"),
                 text(entry.runtime(now), JobCells::shortDuration, missing),
-                text(metrics.utilizationPercent(), percent -> percent + "%", missing),
-                text(metrics.gpuMemoryBytes(), bytes -> Quantity.gib(bytes / BYTES_PER_MIB) + "G", missing),
+                text(
+                        metrics.utilizationPercent(),
+                        percent -> percent + "%",
+                        text(summary.utilizationPercent(), mean -> Math.round(mean) + "%", missing)),
+                text(
+                        metrics.gpuMemoryBytes(),
+                        bytes -> Quantity.gib(bytes / BYTES_PER_MIB) + "G",
+                        text(summary.peakGpuMemoryMiB(), peak -> Quantity.gib(peak) + "G", missing)),
                 text(metrics.cpuCores(), Quantity::tenths, missing),
                 text(metrics.ramBytes(), bytes -> Quantity.gib(bytes / BYTES_PER_MIB) + "G", missing));
     }
@@ -73,11 +83,6 @@ public record JobCells(String waited, String runtime, String utilization, String
             return Quantity.duration(runtime.toSeconds()).text();
         }
         return runtime.toMinutes() == 0 ? runtime.toSeconds() + " s" : runtime.toMinutes() + " min";
-    }
-
-    /** From left to right. */
-    public List<String> texts() {
-        return List.of(waited, runtime, utilization, gpuMemory, cpu, ram);
     }
 
     /** Those that the Jobs tab has. */

@@ -247,9 +247,8 @@ public final class JobEntries {
     }
 
     private String paused(Job job, List<GpuPause> pauses) {
-        List<Integer> gpus = job.isDetached()
-                ? GpuPause.gpus(pauses, job.user(), job.parts().getFirst().node(), now)
-                : List.of();
+        List<Integer> gpus = GpuPause.gpus(
+                pauses, job.user(), job.sweep(), job.parts().getFirst().node(), now);
         return gpus.isEmpty()
                 ? ""
                 : Reservation.names(gpus) + (gpus.size() == 1 ? " is" : " are") + " paused for " + job.user()
@@ -260,6 +259,9 @@ public final class JobEntries {
     public static Optional<String> progress(JobStatus status, Instant now) {
         if (status.job().isSuspended()) {
             return Optional.of("It keeps its GPUs until it's resumed or killed.");
+        }
+        if (status.leftover().isPresent()) {
+            return status.leftover().map(JobFindings.Leftover::describe);
         }
         Optional<String> crash =
                 status.idleAfterCrash().map(each -> each.describe() + ", and nothing is on the job's GPUs now.");

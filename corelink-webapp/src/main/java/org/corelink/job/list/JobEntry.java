@@ -178,6 +178,13 @@ public record JobEntry(
                 + (queue.count() == 1 ? "" : "-" + (queue.position() + queue.count() - 1));
     }
 
+    /** The same for people. Scripts have always read {@code "finished"}, also if the job's script has hidden a crash. */
+    public String shownState() {
+        return state != State.FINISHED || facts.isResultUnknown
+                ? stateText()
+                : status != null && status.hasFailed() ? State.FAILED.key() : "succeeded";
+    }
+
     /** {@code "ws1:0-3,6"}, {@code "ws1,ws2"} or {@code "ws1 +7"}. */
     public String placeText() {
         if (places.size() == 1) {

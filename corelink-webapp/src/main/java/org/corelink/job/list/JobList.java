@@ -128,7 +128,7 @@ public record JobList(
      * @throws IllegalArgumentException with a message for people, without a final period
      */
     public JobList search(String search, @Nullable String reader, ClusterView view) {
-        return search(search, reader, view, _ -> JobWords.LOOSE);
+        return search(search, reader, view, JobWords::loose);
     }
 
     /** The same for a command, whose words can depend on the jobs that there are. */

@@ -96,9 +96,12 @@ public final class JobListJson {
                 .waitReason()
                 .ifPresent(reason ->
                         json.text("waitReason", EnumWords.of(reason.kind())).text("waitUntil", reason.until()));
+        status.leftover().ifPresent(leftover -> json.text("idleLeftover", leftover.program()));
         JobLabels.Stored stored = status.job().stored();
         if (stored != null) {
-            json.text("rerunOf", stored.rerunOf()).text("rerunAs", stored.rerunAs());
+            json.text("rerunOf", stored.rerunOf())
+                    .text("rerunAs", stored.rerunAs())
+                    .text("sweep", stored.sweep());
         }
         if (status.job().parts().getFirst().record().isLostInReboot()) {
             json.flag("lostInReboot", true);

@@ -3,13 +3,18 @@ package org.corelink.job.list;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
 import org.corelink.cluster.search.SearchedJob;
 import org.corelink.cluster.search.SearchedJob.Measure;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.FailureCause;
+import org.corelink.job.JobFindings;
+import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.list.JobEntry.Place;
+import org.corelink.shared.EnumWords;
 import org.jspecify.annotations.Nullable;
 
 /** A row of the job list as a search sees it. */
@@ -50,6 +55,24 @@ public record ListedJob(JobEntry entry, Map<NodeId, NodeView> nodes, Instant now
     }
 
     @Override
+    public String sweep() {
+        return entry.status() == null ? "" : entry.status().job().sweep();
+    }
+
+    @Override
+    public Stream<String> causes() {
+        JobStatus status = entry.status();
+        return status == null || status.result() == null
+                ? Stream.empty()
+                : Stream.of(
+                                Optional.of(status.result().describe()),
+                                        status.failureCause().map(cause -> EnumWords.of(cause.kind())),
+                                status.failureCause().or(status::loggedError).map(FailureCause::describe),
+                                        status.hiddenCrash().map(JobFindings.Crash::describe))
+                        .flatMap(Optional::stream);
+    }
+
+    @Override
     public Stream<Row> rows() {
         return entry.places().stream()
                 .flatMap(place -> Stream.ofNullable(nodes.get(place.node()))
@@ -65,6 +88,7 @@ public record ListedJob(JobEntry entry, Map<NodeId, NodeView> nodes, Instant now
         return entry.state().key().equals(state)
                 || entry.group().key().equals(state)
                 || entry.stateText().equals(state)
+                || (state.equals("succeeded") && entry.shownState().equals(state))
                 || (state.equals("crashed")
                         && entry.status() != null
                         && entry.status().hiddenCrash().isPresent())

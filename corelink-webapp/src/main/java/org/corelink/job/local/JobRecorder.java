@@ -201,6 +201,11 @@ public final class JobRecorder implements AutoCloseable {
         return processes;
     }
 
+    /** The runner of a running job, unless systemd starts that. */
+    public synchronized Optional<RunningProcess> runnerOf(long number) {
+        return book.ofNumber(number).map(job -> job.checkpoint(boot()).stored()).map(StoredRequest::runner);
+    }
+
     /** The process ID of the command that {@code corelink run} has given each GPU to, if it started this long ago. */
     public synchronized Map<Integer, Long> commandsByGpu(Duration age) {
         Instant latest = clock.get().time().minus(age);
@@ -341,6 +346,7 @@ public final class JobRecorder implements AutoCloseable {
         for (OpenJob job : book.open()) {
             boolean isHeld = isHeld(job, holders, slurm);
             job.update(readable, isHeld, now);
+            job.findLeftover(host::name, readable, now);
             boolean isOutlived = !awaitsReport(job) && job.isOutlived(readable, now);
             if (isOutlived) {
                 detachLeftovers(job, now);

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.corelink.job.Exit;
 import org.corelink.job.JobFindings;
@@ -240,8 +241,11 @@ final class OpenJob {
 
     /** The wrapper reports the command's exit code. Like any shell, it adds 128 to a signal. */
     void onReport(int code, Instant time, LogEnd log) {
-        findings = findings.with(log.cause());
-        command = command == null ? null : command.withLogEnd(log.excerpt());
+        // A job that has worked on its GPUs and exits with 0 has dealt with its errors.
+        if (code != 0 || gpus.values().stream().noneMatch(GpuUse::wasUsed)) {
+            findings = findings.with(log.cause());
+            command = command == null ? null : command.withLogEnd(log.excerpt());
+        }
         wrapper = null;
         reported = code;
         lastAlive = time.isAfter(lastAlive) ? time : lastAlive;
@@ -282,6 +286,25 @@ final class OpenJob {
         lastAlive = isRunning() || (isHeld && exit == null) ? now.time() : lastAlive;
         workers().flatMap(worker -> worker.gpus().stream()).forEach(this::onUse);
         gpus.replaceAll((index, before) -> isRunning() && !readable.contains(index) ? before : use(before));
+    }
+
+    /** Notes whether only an idle process in the background keeps its GPUs. Call it after {@link #update}. */
+    void findLeftover(Function<RunningProcess, String> names, Set<Integer> readable, Tick now) {
+        if (holder == null
+                || holder.equals(runProcess)
+                || killed != null
+                || labels.name().equals(RunRequest.SHELL)
+                || !readable.containsAll(gpus.keySet())
+                || !workers().allMatch(Worker::isIdle)) {
+            findings = findings.withLeftover(null);
+        } else if (findings.leftover() == null) {
+            findings = findings.withLeftover(new JobFindings.Leftover(
+                    workers()
+                            .findFirst()
+                            .map(worker -> worker.owner().program())
+                            .orElse(names.apply(holder)),
+                    now.time()));
+        }
     }
 
     private void onUse(int index) {

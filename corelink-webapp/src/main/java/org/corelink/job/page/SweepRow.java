@@ -4,6 +4,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,15 +15,14 @@ import java.util.stream.Stream;
 import org.corelink.cluster.Quantity;
 import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
+import org.corelink.job.JobRecord;
 import org.corelink.job.JobState;
-import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
-import org.corelink.job.cluster.Sweeps;
 import org.corelink.job.list.JobEntry;
 import org.corelink.shared.text.ShellWord;
 
 /**
- * The jobs that a user has submitted together, as one row of the Jobs tab.
+ * The jobs of one sweep, as one row of the Jobs tab.
  *
  * @param jobs oldest first
  */
@@ -46,22 +46,25 @@ public record SweepRow(List<JobEntry> jobs) {
 
     /** The sweep of each job that has one, by the ID of its row. */
     static Map<String, SweepRow> find(List<JobEntry> entries) {
-        Map<String, JobEntry> byId = new HashMap<>();
-        List<JobPart> parts = new ArrayList<>();
-        for (JobEntry entry : entries) {
-            if (entry.status() != null) {
-                byId.put(entry.id(), entry);
-                parts.add(entry.status().job().parts().getFirst());
-            }
-        }
         Map<String, SweepRow> sweeps = new HashMap<>();
-        Sweeps.find(parts, part -> part.record().labels().user()).stream()
+        entries.stream()
+                .filter(entry ->
+                        entry.status() != null && !first(entry).labels().sweep().isEmpty())
+                .sorted(Comparator.comparing(
+                        SweepRow::first,
+                        Comparator.comparing(JobRecord::submitted).thenComparingLong(JobRecord::number)))
+                .collect(Collectors.groupingBy(
+                        entry -> List.of(entry.user(), first(entry).labels().sweep())))
+                .values()
+                .stream()
                 .filter(jobs -> jobs.size() >= MIN_JOBS)
-                .map(jobs -> new SweepRow(jobs.stream()
-                        .map(part -> Objects.requireNonNull(byId.get(part.id())))
-                        .toList()))
+                .map(SweepRow::new)
                 .forEach(sweep -> sweep.jobs.forEach(job -> sweeps.put(job.id(), sweep)));
         return sweeps;
+    }
+
+    private static JobRecord first(JobEntry entry) {
+        return Objects.requireNonNull(entry.status()).job().parts().getFirst().record();
     }
 
     public String id() {

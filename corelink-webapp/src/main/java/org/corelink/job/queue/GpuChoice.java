@@ -25,6 +25,11 @@ public interface GpuChoice {
         return accepts(gpu);
     }
 
+    /** Equal for choices that treat all GPUs alike right now. */
+    default Object key() {
+        return this;
+    }
+
     /** Whether it is held back from this job after failures. */
     default boolean isPaused(Gpu gpu) {
         return false;

@@ -154,7 +154,7 @@ final class GpuScheduler {
 
     /** Equal for requests that can use the same GPUs, of which a sweep has thousands. */
     static List<Object> kind(GpuRequest request) {
-        return List.of(request.user(), request.count(), request.choice());
+        return List.of(request.user(), request.count(), request.choice().key());
     }
 
     /** Removes what the job gets or keeps from {@code left}. Empty if that isn't enough. */

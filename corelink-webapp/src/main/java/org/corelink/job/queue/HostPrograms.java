@@ -1,5 +1,6 @@
 package org.corelink.job.queue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -98,6 +99,21 @@ public final class HostPrograms {
         return jobs;
     }
 
+    /**
+     * Whether a process belongs to the job of this command. Setting a title can wipe a process's variables, and then only its process group is left.
+     * That alone would also take in the {@code less} behind a pipe.
+     */
+    public static boolean isStartedBy(RunningProcess command, LinuxProcess process) {
+        try {
+            Map<String, String> variables = process.environmentOrThrow();
+            return RunRequest.run(command).equals(variables.get(RunRequest.VARIABLE))
+                    || (variables.isEmpty() && process.status().processGroup() == command.pid());
+        } catch (IOException e) {
+            // It belongs to another user.
+            return false;
+        }
+    }
+
     private static boolean isSelected(Gpu gpu, List<Gpu> all, Map<String, String> variables) {
         return GpuVendor.environment(List.of(gpu), all).entrySet().stream()
                 .allMatch(each -> List.of(
@@ -128,11 +144,10 @@ public final class HostPrograms {
         }
 
         private boolean belongs(LinuxProcess source) {
-            String run = source.environment().get(RunRequest.VARIABLE);
-            if (run != null) {
-                return run.equals(lease.run()) && !AGENTS.contains(source.name());
+            if (isStartedBy(lease.firstProcess(), source)) {
+                return !AGENTS.contains(source.name());
             }
-            if (ProcessContainer.of(source).isEmpty()) {
+            if (ProcessContainer.of(source).isEmpty() || source.environment().containsKey(RunRequest.VARIABLE)) {
                 return false;
             }
             List<String> seen = all.stream()

@@ -208,7 +208,11 @@ final class QueueJob {
         return new JournalEntry(
                 reason == null
                         ? record(null, List.of(), "", JobFindings.NONE)
-                        : record(null, List.of(), reason.note, new JobFindings(null, null, List.of(), reason.reason)),
+                        : record(
+                                null,
+                                List.of(),
+                                reason.note,
+                                new JobFindings(null, null, List.of(), reason.reason, null)),
                 new Checkpoint(
                         boot,
                         now.time(),

@@ -21,7 +21,7 @@ import org.corelink.node.gpu.Gpu;
 import org.corelink.shared.Impure;
 
 /**
- * Keeps detached jobs off the GPUs that have a {@link GpuPause} for their user. Thread-safe.
+ * Keeps detached jobs off the GPUs that have a {@link GpuPause} for their sweep. Thread-safe.
  *
  * <p>A result is recorded up to a second after the next job could start, and a bad GPU can fail many jobs in that time. So a GPU also waits
  * after three jobs of which none is known to have done well, until their results have been considered.
@@ -31,12 +31,18 @@ final class PauseGate {
     /** The numbers of the last jobs on each GPU that have failed or may fail, oldest first. */
     private final Map<Place, List<Long>> streaks = new HashMap<>();
 
-    private volatile Set<Place> paused = Set.of();
+    /** The active pauses of this node. */
+    private volatile List<GpuPause> paused = List.of();
 
     private record Place(String user, int gpu) {}
 
     @Impure
-    private record Choice(GpuSearch search, PauseGate gate) implements GpuChoice {
+    private record Choice(GpuSearch search, String sweep, PauseGate gate) implements GpuChoice {
+        @Override
+        public Object key() {
+            return gate.of(search.user(), sweep).isEmpty() ? List.of(search, gate) : this;
+        }
+
         @Override
         public boolean accepts(Gpu gpu) {
             return search.accepts(gpu);
@@ -49,13 +55,15 @@ final class PauseGate {
 
         @Override
         public boolean isPaused(Gpu gpu) {
-            return gate.paused.contains(new Place(search.user(), gpu.index()));
+            return gate.of(search.user(), sweep).stream().anyMatch(pause -> pause.gpu() == gpu.index());
         }
 
         @Override
         public Availability availability(Gpu gpu) {
             Availability usual = search.availability(gpu);
-            return gate.isClosed(search.user(), gpu) ? usual.with(Availability.Reason.UNUSABLE) : usual;
+            return isPaused(gpu) || gate.awaitsResults(search.user(), gpu)
+                    ? usual.with(Availability.Reason.UNUSABLE)
+                    : usual;
         }
 
         @Override
@@ -64,15 +72,23 @@ final class PauseGate {
         }
     }
 
-    GpuChoice around(GpuSearch search) {
-        return new Choice(search, this);
+    GpuChoice around(GpuSearch search, String sweep) {
+        return new Choice(search, sweep, this);
+    }
+
+    List<GpuPause> of(String user, String sweep) {
+        return paused.isEmpty()
+                ? List.of()
+                : paused.stream()
+                        .filter(pause ->
+                                pause.user().equals(user) && pause.sweep().equals(sweep))
+                        .toList();
     }
 
     /** The instances of a MIG GPU run their jobs side by side, so they don't wait for each other's results. */
-    private synchronized boolean isClosed(String user, Gpu gpu) {
-        Place place = new Place(user, gpu.index());
-        return paused.contains(place)
-                || (!gpu.isPart() && streaks.getOrDefault(place, List.of()).size() >= GpuPause.FAILURES);
+    private synchronized boolean awaitsResults(String user, Gpu gpu) {
+        return !gpu.isPart()
+                && streaks.getOrDefault(new Place(user, gpu.index()), List.of()).size() >= GpuPause.FAILURES;
     }
 
     synchronized void onStart(String user, List<Integer> gpus, long number) {
@@ -98,12 +114,11 @@ final class PauseGate {
             // The pauses must be at least as new as those records.
             tracker.refresh(view, now);
         }
-        Set<Place> places = tracker.pauses().stream()
+        List<GpuPause> active = tracker.pauses().stream()
                 .filter(pause -> pause.node().equals(self) && pause.isActive(now.time()))
-                .map(pause -> new Place(pause.user(), pause.gpu()))
-                .collect(Collectors.toSet());
+                .toList();
         synchronized (this) {
-            paused = places;
+            paused = active;
             streaks.values().stream()
                     .filter(awaited::containsAll)
                     .forEach(streak -> shorten(streak, records, now.time()));

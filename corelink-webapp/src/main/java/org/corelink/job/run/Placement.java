@@ -47,7 +47,7 @@ import org.corelink.ui.terminal.SshTarget;
  * Chooses the node for {@code corelink run --node}. Thread-safe.
  *
  * <p>The command {@code place} takes the caller's process ID, the node or {@code any}, the number of GPUs, the search, the IDs of nodes
- * that have failed, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
+ * that have failed, {@code sweep=ID}, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
  * another node its SSH target and IP address. A line before that can start with {@code note}, and is for the user. With
  * {@code queue = slurm}, the only line can be {@code slurm}: the client then submits the job here, and names the node.
  *
@@ -66,6 +66,7 @@ public final class Placement {
     private static final Duration RESTART = Duration.ofSeconds(30);
 
     private static final int FIXED_ARGUMENTS = 4;
+    private static final String SWEEP = "sweep=";
 
     private final Supplier<ClusterView> view;
     private final Function<Predicate<JobPart>, List<JobPart>> records;
@@ -176,17 +177,26 @@ public final class Placement {
     }
 
     /** {@code command} identifies the caller, which asks again after a refusal. {@code failed} has the IDs of nodes. */
-    private record Question(String command, int count, GpuSearch search, List<String> failed, String context) {}
+    private record Question(
+            String command, int count, GpuSearch search, List<String> failed, String context, String sweep) {}
 
     private Question question(Caller caller, List<String> words) throws CommandException {
-        Map<Boolean, List<String>> isContext =
-                words.stream().skip(FIXED_ARGUMENTS).collect(Collectors.partitioningBy(word -> word.startsWith("/")));
+        Map<Boolean, List<String>> isContext = words.stream()
+                .skip(FIXED_ARGUMENTS)
+                .filter(word -> !word.startsWith(SWEEP))
+                .collect(Collectors.partitioningBy(word -> word.startsWith("/")));
         return new Question(
                 caller.uid() + "/" + words.getFirst(),
                 Integer.parseInt(words.get(2)),
                 search(words.get(3), caller.user()),
                 Objects.requireNonNull(isContext.get(false)),
-                Objects.requireNonNull(isContext.get(true)).stream().findFirst().orElse(RefusedNodes.ALL_JOBS));
+                Objects.requireNonNull(isContext.get(true)).stream().findFirst().orElse(RefusedNodes.ALL_JOBS),
+                words.stream()
+                        .skip(FIXED_ARGUMENTS)
+                        .filter(word -> word.startsWith(SWEEP))
+                        .map(word -> word.substring(SWEEP.length()))
+                        .findFirst()
+                        .orElse(""));
     }
 
     private String placeWithNotes(Question question, Instant now) throws CommandException {
@@ -215,7 +225,7 @@ public final class Placement {
                 candidates.stream().filter(node -> avoided.contains(node.id())).toList());
         List<NodeView> allowed =
                 candidates.stream().filter(node -> !avoided.contains(node.id())).toList();
-        NodeView best = choose(allowed, question.count, question.search, now)
+        NodeView best = choose(allowed, question, now)
                 .orElseThrow(() -> new CommandException(
                         CommandException.NONE_FREE,
                         question.failed.isEmpty() && note.isEmpty()
@@ -283,7 +293,7 @@ public final class Placement {
     }
 
     /** The node with the most free GPUs to spare, or else with the shortest queue for its size. One that Slurm manages, that is about to reboot, or whose GPUs are paused, comes last. */
-    private Optional<NodeView> choose(List<NodeView> nodes, int count, GpuSearch search, Instant now) {
+    private Optional<NodeView> choose(List<NodeView> nodes, Question question, Instant now) {
         Map<NodeId, List<JobPart>> jobs = records
                 .apply(part -> part.record().labels().starter().isRun())
                 .stream()
@@ -291,8 +301,8 @@ public final class Placement {
         pending.values().removeIf(choice -> choice.time.plus(ARRIVAL).isBefore(now));
         jobs.values().forEach(this::settle);
         return nodes.stream()
-                .map(node -> load(node, jobs.getOrDefault(node.id(), List.of()), count, search, now))
-                .max(Comparator.comparing((Load load) -> load.size >= count)
+                .map(node -> load(node, jobs.getOrDefault(node.id(), List.of()), question, now))
+                .max(Comparator.comparing((Load load) -> load.size >= question.count)
                         .thenComparing(load -> SlurmNode.of(load.node).isEmpty())
                         .thenComparing(load -> !PendingReboot.isOn(load.node))
                         .thenComparingDouble(Load::rank)
@@ -327,8 +337,9 @@ public final class Placement {
         }
     }
 
-    private Load load(NodeView node, List<JobPart> jobs, int count, GpuSearch search, Instant now) {
-        List<Gpu> paused = paused(pauses.get(), node, search, now);
+    private Load load(NodeView node, List<JobPart> jobs, Question question, Instant now) {
+        GpuSearch search = question.search;
+        List<Gpu> paused = paused(pauses.get(), node, search, question.sweep, now);
         List<JobRecord> open =
                 jobs.stream().map(JobPart::record).filter(job -> !job.isOver()).toList();
         // Records usually arrive before heartbeats do.
@@ -361,12 +372,14 @@ public final class Placement {
                 .filter(gpu -> !taken.contains(gpu))
                 .count();
         return new Load(
-                node, free - Math.max(0, queued + chosen - started) - count, search.possible(node) - paused.size());
+                node,
+                free - Math.max(0, queued + chosen - started) - question.count,
+                search.possible(node) - paused.size());
     }
 
-    /** The node's GPUs that could match, but are paused for the user. */
-    static List<Gpu> paused(List<GpuPause> pauses, NodeView node, GpuSearch search, Instant now) {
-        List<Integer> indexes = GpuPause.gpus(pauses, search.user(), node.id(), now);
+    /** The node's GPUs that could match, but are paused for the sweep. */
+    static List<Gpu> paused(List<GpuPause> pauses, NodeView node, GpuSearch search, String sweep, Instant now) {
+        List<Integer> indexes = GpuPause.gpus(pauses, search.user(), sweep, node.id(), now);
         return node.state().gpus().stream()
                 .filter(gpu -> indexes.contains(gpu.index()))
                 .filter(gpu -> search.couldMatch(node, gpu))

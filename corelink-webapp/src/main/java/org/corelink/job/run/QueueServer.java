@@ -63,6 +63,7 @@ public final class QueueServer implements AutoCloseable {
     final QueueThread thread;
     final Runners runners;
     final RunMessages messages;
+    private final JobOutput output;
     final PauseGate pauses = new PauseGate();
 
     private final ExecutorService workers = BlockingThreads.onDemand("run-worker");
@@ -96,6 +97,7 @@ public final class QueueServer implements AutoCloseable {
         this.audit = audit;
         this.node = node;
         runners = new Runners(unit);
+        output = new JobOutput(runners, recorder);
         queue = new NodeQueue(order, recorder.boot(), recorder.numbers(), recorder.records()::find);
         thread = new QueueThread(queue, recorder, new Effects());
         messages = new RunMessages(book, node.view, () -> isOpen(QueueClock.now()));
@@ -130,7 +132,9 @@ public final class QueueServer implements AutoCloseable {
         }
         return switch (searches.computeIfAbsent(stored.search(), Query::parse)) {
             case QueryResult.Understood(Query query) ->
-                pauses.around(new GpuSearch(query, entry.job().labels().user(), node.view));
+                pauses.around(
+                        new GpuSearch(query, entry.job().labels().user(), node.view),
+                        entry.job().labels().sweep());
             case QueryResult.Misunderstood(String message, int _) -> throw new IllegalArgumentException(message);
         };
     }
@@ -164,6 +168,10 @@ public final class QueueServer implements AutoCloseable {
 
     public RunMessages messages() {
         return messages;
+    }
+
+    public JobOutput output() {
+        return output;
     }
 
     public QueueSnapshot snapshot() {

@@ -40,8 +40,10 @@ public final class RunService {
     private final RunMessages messages;
     private final Admission admission;
     private final SlurmService slurm;
+    private final SweepIds sweeps;
 
-    public RunService(QueueServer queue, JobRecorder recorder, Accounts accounts, SlurmService slurm) {
+    public RunService(QueueServer queue, JobRecorder recorder, Accounts accounts, SlurmService slurm, SweepIds sweeps) {
+        this.sweeps = sweeps;
         this.slurm = slurm;
         this.queue = queue;
         this.recorder = recorder;
@@ -53,7 +55,9 @@ public final class RunService {
         List<QueueProtocol.Request> requests = new ArrayList<>(new RunnerService(queue, recorder).requests());
         RerunService reruns = new RerunService(queue, recorder.records());
         requests.addAll(reruns.requests());
-        requests.addAll(new SubmitService(queue, recorder.records(), reruns, admission, slurm).requests());
+        requests.addAll(new SubmitService(queue, recorder.records(), reruns, admission, slurm, sweeps).requests());
+        requests.add(sweeps.request());
+        requests.add(queue.output().request());
         requests.addAll(slurm.requests());
         requests.add(QueueProtocol.Request.of(
                 "run", RunQuestion.FIELDS + " " + SlurmService.FIELDS, (message, client, connection) -> {

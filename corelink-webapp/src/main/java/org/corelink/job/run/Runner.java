@@ -51,8 +51,12 @@ final class Runner {
         return connection;
     }
 
-    synchronized void use() {
-        usedNanos = System.nanoTime();
+    void use() {
+        keepFor(Duration.ZERO);
+    }
+
+    synchronized void keepFor(Duration time) {
+        usedNanos += Math.max(0, System.nanoTime() + time.toNanos() - usedNanos);
     }
 
     synchronized void setQueued(boolean hasJobs) {

@@ -99,6 +99,7 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
         if (job.isPresent()) {
             if (code == 0) {
                 queue.pauses.onSuccess(job.get().number());
+                queue.output().onText(job.get().number(), message.text("text"));
             }
             recorder.settle();
             for (String advice : advice(job.get().findings())) {

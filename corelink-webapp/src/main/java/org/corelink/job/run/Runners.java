@@ -150,6 +150,20 @@ final class Runners {
                         + " your limit for processes (ulimit -u), and try again."));
     }
 
+    /** The runner, if it's connected. A job in Slurm has none, so systemd starts one for the next call. */
+    Optional<Runner> forReading(QueueClient client, String user) {
+        Optional<Runner> runner = all().stream()
+                .filter(each -> each.client.equals(client) && each.poll().isPresent())
+                .findFirst();
+        if (client.process() == null && unit.isForNewJobs()) {
+            of(client).keepFor(START_TIMEOUT);
+            if (runner.isEmpty()) {
+                restart(client.uid(), user);
+            }
+        }
+        return runner;
+    }
+
     /** Has systemd start a runner that queued jobs need. Doesn't block. */
     void restart(long uid, String user) {
         if (failure(uid).isEmpty() && restarting.add(uid)) {

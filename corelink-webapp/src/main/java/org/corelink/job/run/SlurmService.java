@@ -32,7 +32,7 @@ public record SlurmService(
     List<QueueProtocol.Request> requests() {
         return List.of(QueueProtocol.Request.of(
                 "slurm-start",
-                RunQuestion.FIELDS + " slurm file log supervisor rerun-of changed places visible",
+                RunQuestion.FIELDS + " slurm file log supervisor rerun-of changed places visible sweep",
                 this::start));
     }
 
@@ -121,7 +121,8 @@ public record SlurmService(
                 "");
         JobLabels labels = JobLabels.of(
                         JobLabels.Starter.DETACHED, asked.user(), asked.name(), isOwnJob ? id : "", asked.gpus())
-                .with(new JobLabels.Stored(message.text("search"), isOwnJob, message.text("rerun-of"), ""));
+                .with(new JobLabels.Stored(
+                        message.text("search"), isOwnJob, message.text("rerun-of"), "", message.text("sweep")));
         List<Integer> gpus =
                 allocation.filter(_ -> isPlausible).map(Reservation::gpus).orElse(List.of());
         long number = recorder.onStartedInSlurm(

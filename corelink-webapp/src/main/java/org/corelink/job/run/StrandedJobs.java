@@ -36,13 +36,14 @@ public final class StrandedJobs {
             JobLabels labels = job.record().labels();
             String text = labels.stored() == null ? null : labels.stored().search();
             if (text != null
-                    && seen.add(List.of(job.node(), text, labels.requestedGpus()))
+                    && seen.add(
+                            List.of(job.node(), text, labels.requestedGpus(), pauses.isEmpty() ? "" : labels.sweep()))
                     && Query.parse(text) instanceof QueryResult.Understood(Query query)) {
                 GpuSearch search = new GpuSearch(query, labels.user(), () -> view);
                 Optional<NodeView> free = idle.stream()
                         .filter(node -> !node.id().equals(job.node())
                                 && search.free(node)
-                                                - Placement.paused(pauses, node, search, now)
+                                                - Placement.paused(pauses, node, search, labels.sweep(), now)
                                                         .size()
                                         >= labels.requestedGpus())
                         .findFirst();

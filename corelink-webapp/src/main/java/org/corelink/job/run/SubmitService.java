@@ -2,6 +2,7 @@ package org.corelink.job.run;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,11 +24,17 @@ import org.corelink.shared.Impure;
 import org.corelink.shared.PrintableText;
 import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.LocalConnection;
+import org.corelink.ui.terminal.TerminalTime;
 
 /** Serves the requests of {@code run -d}. The server never opens the job file. */
 @Impure
 record SubmitService(
-        QueueServer queue, NodeJobs records, RerunService reruns, Admission admission, SlurmService slurm) {
+        QueueServer queue,
+        NodeJobs records,
+        RerunService reruns,
+        Admission admission,
+        SlurmService slurm,
+        SweepIds sweeps) {
     /** A job whose GPUs are free should be running when its ID is printed. */
     private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
@@ -36,7 +43,7 @@ record SubmitService(
                 "submit",
                 RunQuestion.FIELDS
                         + " file log script checksum private port rerun-of repeated needs replaces replaces-file"
-                        + " replaces-state "
+                        + " replaces-state sweep "
                         + SlurmService.FIELDS,
                 this::submit));
     }
@@ -53,6 +60,10 @@ record SubmitService(
         }
         if (message.has("repeated") && repeatResponse(message, request.user(), connection)) {
             return;
+        }
+        String sweep = sweeps.of(message, request);
+        if (slurm.slurm().isEngine()) {
+            connection.send(QueueProtocol.line("sweep " + sweep));
         }
         if (slurm.handOver(message, question, request, connection)) {
             return;
@@ -73,13 +84,14 @@ record SubmitService(
                 Integer.toHexString(message.text("needs").hashCode()),
                 replaced == null ? 0 : replaced.number());
         JobLabels labels = JobLabels.of(JobLabels.Starter.DETACHED, request.user(), request.name(), "", request.gpus())
-                .with(new JobLabels.Stored(question.search(), stored.runner() == null, message.text("rerun-of"), ""));
+                .with(new JobLabels.Stored(
+                        question.search(), stored.runner() == null, message.text("rerun-of"), "", sweep));
         GpuRequest gpus = new GpuRequest(
                 choice.runner().client,
                 labels.user(),
                 labels.name(),
                 request.gpus(),
-                queue.pauses.around(search),
+                queue.pauses.around(search, sweep),
                 question.end(),
                 request.since(),
                 null);
@@ -104,6 +116,13 @@ record SubmitService(
         long number = reply.numbers().getFirst();
         var _ = Admission.await(START_TIMEOUT, () -> !isQueued(number) || !queue.thread.isStarting(number));
         say(connection, notes(stored, outdated.get(), question, isQueued(number) ? choice.obstacle() : ""));
+        say(
+                connection,
+                queue.pauses.of(labels.user(), sweep).stream()
+                        .filter(_ -> isQueued(number))
+                        .limit(1)
+                        .map(pause -> pause.explain(new TerminalTime(Instant.now(), question.zone())::format))
+                        .toList());
         connection.send(acceptance(number, labels));
     }
 

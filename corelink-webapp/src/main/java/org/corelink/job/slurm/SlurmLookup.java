@@ -44,6 +44,9 @@ public final class SlurmLookup {
     /** {@code lib/slurm-submit} gives its jobs this comment, followed by the ID of the job that they repeat. */
     private static final String COMMENT = "corelink-job:";
 
+    /** The path of their script ends with this and their sweep's ID. Nodes of 0.03.1 would misread a longer comment. */
+    private static final String SWEEP = "/sweep-";
+
     /** A record of another node arrives within this time. */
     public static final Duration RECORD_DELAY = Duration.ofSeconds(3);
 
@@ -294,7 +297,10 @@ public final class SlurmLookup {
                 "",
                 true,
                 row.comment().substring(COMMENT.length()),
-                reruns.getOrDefault(row.user() + COMMENT + JobPart.slurmId(row.id()), ""));
+                reruns.getOrDefault(row.user() + COMMENT + JobPart.slurmId(row.id()), ""),
+                row.script().contains(SWEEP)
+                        ? row.script().substring(row.script().lastIndexOf(SWEEP) + SWEEP.length())
+                        : "");
     }
 
     private JobPart toPart(SlurmRow row) {

@@ -1,5 +1,6 @@
 package org.corelink.node.linux;
 
+import java.math.BigInteger;
 import java.util.BitSet;
 import java.util.List;
 
@@ -13,6 +14,19 @@ public record ProcStatus(String text) {
 
     public double threads() {
         return KernelText.value(text, "Threads:");
+    }
+
+    /** 0 if unknown. */
+    public long processGroup() {
+        return (long) KernelText.value(text, "NSpgid:");
+    }
+
+    /** Whether it has a handler for a signal. */
+    public boolean catches(int signal) {
+        return text.lines()
+                .filter(line -> line.matches("SigCgt:\\s++[0-9a-f]++"))
+                .anyMatch(line ->
+                        new BigInteger(line.substring(line.indexOf(':') + 1).strip(), 16).testBit(signal - 1));
     }
 
     /** Whether both its real and its effective user are root. */

@@ -17,9 +17,17 @@ import org.corelink.shared.PrintableText;
  * @param gpus how many it has asked for
  * @param nodes such as {@code ws[1-2]}; empty unless it has started
  * @param reason why it's waiting; empty if Slurm names none
+ * @param script the path of its batch script; empty if unknown
  */
 public record SlurmRow(
-        String id, String user, int gpus, String nodes, String reason, String comment, SlurmStatus status) {
+        String id,
+        String user,
+        int gpus,
+        String nodes,
+        String reason,
+        String comment,
+        String script,
+        SlurmStatus status) {
     public static final Pattern ID = Pattern.compile("[1-9][0-9]{0,9}(?:[_+][0-9]{1,10})?");
 
     /** Both lists start with the fields of a {@link SlurmStatus}, the user, the nodes and the allocated resources. */
@@ -41,7 +49,8 @@ public record SlurmRow(
             "NumNodes",
             "tres-per-task",
             "NumTasks",
-            "tres-per-socket");
+            "tres-per-socket",
+            "Command");
 
     static final List<String> SACCT_FIELDS =
             List.of("JobID", "State", "Submit", "Start", "End", "ExitCode", "JobName", "User", "NodeList", "AllocTRES");
@@ -84,6 +93,7 @@ public record SlurmRow(
                         text(fields.get(8)),
                         text(field.apply("Reason")),
                         text(field.apply("Comment")),
+                        text(field.apply("Command")),
                         status));
     }
 

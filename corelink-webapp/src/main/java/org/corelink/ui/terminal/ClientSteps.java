@@ -64,6 +64,19 @@ public final class ClientSteps {
                                 processes.stream().map(RunningProcess::pid)));
     }
 
+    /** Has a process in the background send SIGTERM to {@code later} once {@code awaited} have exited, or after the delay. */
+    public ClientSteps signalLater(List<RunningProcess> awaited, List<RunningProcess> later, Duration delay) {
+        return later.isEmpty()
+                ? this
+                : add("signal-later", Stream.of(delay.toSeconds(), identities(awaited), identities(later)));
+    }
+
+    private static String identities(List<RunningProcess> processes) {
+        return processes.stream()
+                .map(process -> process.pid() + "." + process.start())
+                .collect(Collectors.joining(" "));
+    }
+
     /**
      * Prints a file.
      *

@@ -11,16 +11,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.corelink.cluster.health.ProblemKind;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.Exit;
+import org.corelink.job.FailureCause;
+import org.corelink.job.JobFindings;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobSummary;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GpuPauseTest {
     private static final Instant START = Instant.parse("2026-12-21T01:00:00Z");
@@ -32,7 +37,8 @@ class GpuPauseTest {
         Instant ended = START.plusSeconds(end);
         JobRecord record = new JobRecord(
                 number,
-                JobLabels.of(JobLabels.Starter.DETACHED, user, "train.py", "", 1),
+                JobLabels.of(JobLabels.Starter.DETACHED, user, "train.py", "", 1)
+                        .with(sweep("a")),
                 START,
                 START.plusSeconds(start),
                 List.of(JobRecord.GpuUse.unused(gpu)),
@@ -41,6 +47,10 @@ class GpuPauseTest {
                 JobSummary.UNKNOWN,
                 null);
         return new JobPart(new NodeId(node), node, record, START);
+    }
+
+    private static JobLabels.Stored sweep(String id) {
+        return new JobLabels.Stored("", true, "", "", id);
     }
 
     private void add(String user, String node, int gpu, int start, int end, int code) {
@@ -161,5 +171,47 @@ class GpuPauseTest {
                 .as("some sweep had a pause")
                 .isGreaterThan(1)
                 .isLessThanOrEqualTo(1.05);
+    }
+
+    private void change(int index, UnaryOperator<JobRecord> change) {
+        JobPart part = jobs.get(index);
+        jobs.set(index, new JobPart(part.node(), part.host(), change.apply(part.record()), START));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void jobOfAnotherSweepIsNeitherEvidenceNorAFailure(int index) {
+        add("anna", "ws1", 0, 0, RUNNING, 0);
+        failThrice("anna", "ws1", 3);
+        assertThat(GpuPause.gpus(GpuPause.find(jobs), "anna", "a", new NodeId("ws1"), START))
+                .containsExactly(3);
+        assertThat(GpuPause.gpus(GpuPause.find(jobs), "anna", "b", new NodeId("ws1"), START))
+                .isEmpty();
+
+        change(index, job -> job.with(job.labels().with(sweep("b"))));
+        assertThat(paused(30)).isEmpty();
+    }
+
+    @Test
+    void runningOutOfMemoryNeverCounts() {
+        add("anna", "ws1", 0, 0, RUNNING, 0);
+        failThrice("anna", "ws1", 3);
+        JobFindings noMemory = JobFindings.NONE.with(new FailureCause(FailureCause.Kind.GPU_OUT_OF_MEMORY, ""));
+        for (int index = 1; index <= 3; index++) {
+            change(
+                    index,
+                    job -> new JobRecord(
+                            job.number(),
+                            job.labels(),
+                            START,
+                            job.start(),
+                            job.gpus(),
+                            job.processes(),
+                            job.result(),
+                            job.summary(),
+                            null,
+                            noMemory));
+        }
+        assertThat(paused(30)).isEmpty();
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.list.JobEntry.State;
@@ -20,24 +21,26 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JobTableTest {
     private static List<String> lines(JobList list, OptionalInt width) {
         return JobTable.lines(
-                list, "", new ClientTerminal(width, false, ZoneOffset.ofHours(1).getRules()));
+                list,
+                "",
+                Map.of(),
+                new ClientTerminal(width, false, ZoneOffset.ofHours(1).getRules()));
     }
 
     @Test
     void eightyColumnsHaveEveryValue() {
         assertThat(String.join("\n", lines(SampleJobs.mixed(), OptionalInt.of(80))))
                 .isEqualTo("""
-                    STATE       USER    NAME           NODES     GPUS  TIME UTIL  VRAM CPU RAM
-                    stalled     anna    pretrain.py    ws1:0-3,6    5 4h12m 100% 40.0G 3.5 n/a
+                    STATE       USER    NAME           CAUSE       NODES     GPUS  TIME UTIL  VRAM
+                    stalled     anna    pretrain.py                ws1:0-3,6    5 4h12m 100% 40.0G
                       Likely cause: GPU lost (ws1, GPU 3).
-                    running     ben     Train model.py ws1:0-3,6    5 4h12m  25% 40.0G 3.5 n/a
-                    queued #1-3 annabel sweep.py       ws2          2    5m    -     -   -   -
-                    reserved    ben     -              ws2:1        1     -    -     -   -   -
+                    running     ben     Train model.py             ws1:0-3,6    5 4h12m  25% 40.0G
+                    queued #1-3 annabel sweep.py                   ws2          2    5m    -     -
+                    reserved    ben     -                          ws2:1        1     -    -     -
                       Until 19:00.
-                    failed      anna    eval.py        ws1:0-3,6    5  4h2m    -     -   -   -
-                      Ended 12:50. Result: exit code 1.
+                    failed      anna    eval.py        exit code 1 ws1:0-3,6    5  4h2m    -     -
 
-                    1 running · 1 stalled · 3 queued · 1 reserved · 1 finished in the last hour\
+                    1 running · 1 stalled · 3 queued · 1 reserved · 1 failed in the last hour\
                     """);
     }
 

@@ -18,7 +18,10 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
+import org.corelink.cluster.search.JobCauses;
 import org.corelink.job.Exit;
+import org.corelink.job.FailureCause;
+import org.corelink.job.JobFindings;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
@@ -30,6 +33,7 @@ import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.slurm.SlurmListing;
+import org.corelink.shared.EnumWords;
 import org.corelink.ui.table.TerminalSyntax;
 import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.ClientTerminal;
@@ -39,6 +43,7 @@ import org.corelink.ui.terminal.LocalReply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JobsActionTest {
@@ -48,6 +53,8 @@ class JobsActionTest {
     private final Instant now = Instant.now();
 
     private String name = "train.py";
+    private String sweep = "";
+    private JobFindings findings = JobFindings.NONE;
 
     private void add(long number, String user, String slurmJob, Duration age, int code) {
         Instant end = now.minus(age);
@@ -55,14 +62,15 @@ class JobsActionTest {
                 slurmJob.isEmpty() ? JobLabels.Starter.DETACHED : JobLabels.Starter.SLURM, user, name, slurmJob, 1);
         records.put(new JobRecord(
                 number,
-                labels,
+                sweep.isEmpty() ? labels : labels.with(new JobLabels.Stored("", true, "", "", sweep)),
                 end,
                 end,
                 List.of(JobRecord.GpuUse.unused(0)),
                 JobRecord.Processes.NONE,
                 JobResult.of(Exit.of(OptionalInt.of(code << 8), "", false, 0), end, end),
                 JobSummary.UNKNOWN,
-                new JobRecord.JobCommand("python --token secret", "/home", "/home/log")));
+                new JobRecord.JobCommand("python --token secret --seed " + number, "/home", "/home/log"),
+                findings));
     }
 
     private JobLookup lookup(String user) {
@@ -90,7 +98,8 @@ class JobsActionTest {
                         new ClientTerminal(
                                 isTerminal ? OptionalInt.of(120) : OptionalInt.empty(),
                                 false,
-                                ZoneOffset.UTC.getRules()))
+                                ZoneOffset.UTC.getRules()),
+                        _ -> "")
                 .run();
     }
 
@@ -265,5 +274,55 @@ class JobsActionTest {
                         JobResult.of(Exit.of(OptionalInt.of(9), "", true, 0), now, now)))
                 .map(WaitAction::exitCode)
                 .containsExactly(0, 125, 125, 137);
+    }
+
+    @ParameterizedTest
+    @EnumSource(FailureCause.Kind.class)
+    void shownCauseFindsItsJobsButOnlyWithItsKeyForRerun(FailureCause.Kind kind) throws Exception {
+        FailureCause cause = new FailureCause(kind, "KeyError");
+        add(1, "anna", "", Duration.ofMinutes(5), 1);
+        name = "hit";
+        findings = JobFindings.NONE.with(cause);
+        add(2, "anna", "", Duration.ofMinutes(5), 1);
+
+        for (String search : List.of(
+                cause.describe(),
+                '"' + cause.describe() + '"',
+                "cause:" + cause.describe() + " mine",
+                "cause:" + EnumWords.of(kind))) {
+            assertThat(jobs("anna", false, "-q", search).lines()).as(search).containsExactly("ws1/2");
+        }
+        assertThat(selected('"' + cause.describe() + '"')).isEmpty();
+        assertThat(selected(JobCauses.keyedTerm(cause.describe()).orElseThrow()))
+                .containsExactly("hit");
+        assertThat(selected("-cause:" + cause.describe())).containsExactly("train.py");
+    }
+
+    @Test
+    void succeededAndSweepsCanBeTyped() throws Exception {
+        add(1, "anna", "", Duration.ofMinutes(5), 12);
+        sweep = "s1";
+        name = "seeds";
+        add(2, "anna", "", Duration.ofHours(5), 1);
+        add(3, "anna", "", Duration.ofMinutes(5), 0);
+
+        assertThat(jobs("anna", false, "-q", "succeeded").lines()).containsExactly("ws1/3");
+        assertThat(jobs("anna", false, "-q", "exit code 1").lines()).containsExactly("ws1/2");
+        for (String search : List.of("state:succeeded", "sweep:s1", "sweep:2", "sweep=ws1/2")) {
+            assertThat(selected(search)).as(search).containsExactly("seeds");
+        }
+        for (String search : List.of("succeeded", "sweep:1", "sweep:99", "cause:-")) {
+            assertThat(selected(search)).as(search).isEmpty();
+        }
+    }
+
+    @Test
+    void onlyTheOwnerSeesTheArgumentsThatDiffer() throws Exception {
+        add(1, "anna", "", Duration.ofMinutes(5), 0);
+        add(2, "anna", "", Duration.ofMinutes(5), 1);
+
+        assertThat(List.of(jobs("anna", true, "failed"), jobs("anna", false, "--long", "failed")))
+                .allSatisfy(text -> assertThat(text).contains("--seed 2").doesNotContain("secret"));
+        assertThat(jobs("ben", true, "failed") + jobs("anna", false, "failed")).doesNotContain("--seed");
     }
 }

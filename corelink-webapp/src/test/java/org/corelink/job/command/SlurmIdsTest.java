@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ import org.corelink.node.slurm.SlurmRow;
 import org.corelink.node.slurm.SlurmStatus;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.ui.terminal.Caller;
+import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.CommandArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,6 +92,7 @@ class SlurmIdsTest implements SlurmCluster {
                 isPending ? "" : "ws1",
                 "Priority",
                 comment,
+                "",
                 new SlurmStatus(
                         state,
                         "job" + id,
@@ -140,7 +143,8 @@ class SlurmIdsTest implements SlurmCluster {
         return new WaitAction(
                         lookup("anna", Role.VIEWER),
                         CommandArguments.parse(JobSyntax.WAIT, List.of(words)),
-                        new SweepResults(new ReportedResults(dataDirectory), Map::of))
+                        new SweepResults(new ReportedResults(dataDirectory), Map::of),
+                        new ClientTerminal(OptionalInt.empty(), false, ZoneOffset.UTC.getRules()))
                 .run()
                 .output();
     }

@@ -323,7 +323,7 @@ class JobRecorderTest {
                         Duration.ofSeconds(TestNode.UPTIME),
                         null),
                 JobLabels.of(JobLabels.Starter.DETACHED, "anna", "train.py", "", 1)
-                        .with(new JobLabels.Stored("h100", runner == null, "", "")),
+                        .with(new JobLabels.Stored("h100", runner == null, "", "", "")),
                 new JobRecord.JobCommand("python", "/home/anna", "/home/anna/a  log").withFile(file),
                 new StoredRequest(1_000, runner, "h100", end, "/train.py", "1 2", "", 0),
                 true,

@@ -371,7 +371,7 @@ final class QueueSimulation {
         apply(new QueueEvent.Submit(
                 lastCall,
                 request,
-                isCommand ? labels : labels.with(new JobLabels.Stored("", true, old == 0 ? "" : "ws1/" + old, "")),
+                isCommand ? labels : labels.with(new JobLabels.Stored("", true, old == 0 ? "" : "ws1/" + old, "", "")),
                 new JobCommand("python", job.directory, "").withFile(job.file()),
                 isCommand ? null : new StoredRequest(request.client().uid(), null, "", null, "", "", "", old),
                 waits,

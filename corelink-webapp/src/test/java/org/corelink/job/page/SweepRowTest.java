@@ -39,7 +39,7 @@ class SweepRowTest {
         Instant submitted = NOW.minusSeconds(600 - ++number);
         records.put(new JobRecord(
                 number,
-                JobLabels.of(Starter.DETACHED, user, name, "", 1),
+                JobLabels.of(Starter.DETACHED, user, name, "", 1).with(new JobLabels.Stored("", true, "", "", "a1")),
                 submitted,
                 result == null ? null : submitted,
                 List.of(),

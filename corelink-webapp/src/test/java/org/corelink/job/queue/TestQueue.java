@@ -117,7 +117,7 @@ final class TestQueue {
         long old = replaced == null ? 0 : replaced.number();
         JobLabels labels = JobLabels.of(
                         JobLabels.Starter.DETACHED, request.user(), request.program(), "", request.count())
-                .with(new JobLabels.Stored("", true, old == 0 ? "" : "ws1/" + old, ""));
+                .with(new JobLabels.Stored("", true, old == 0 ? "" : "ws1/" + old, "", ""));
         on(new QueueEvent.Submit(
                 0,
                 request,

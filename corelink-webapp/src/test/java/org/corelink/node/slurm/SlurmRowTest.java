@@ -17,7 +17,8 @@ class SlurmRowTest {
     }
 
     private static String pending(String id, String name, String resources) {
-        return id + "¦PENDING¦1798618631¦N/A¦N/A¦0¦" + name + "¦anna¦¦cpu=1,node=1¦Resources¦(null)¦" + resources + "¦";
+        return id + "¦PENDING¦1798618631¦N/A¦N/A¦0¦" + name + "¦anna¦¦cpu=1,node=1¦Resources¦(null)¦" + resources
+                + "¦(null)¦";
     }
 
     /** The fields are tres-per-job, tres-per-node, NumNodes, tres-per-task, NumTasks and tres-per-socket. */

@@ -343,7 +343,10 @@ public record PersonalMessages(
                                 .map(_ -> "Result: " + ended.resultText() + ".")
                                 .orElseGet(() -> cause(suspect, true))
                         + (run.hasStarted()
-                                ? "\nCheck the job's log, then restart it from its last checkpoint."
+                                ? "\nCheck the job's log"
+                                        + (ended.duration().compareTo(SHORTEST_STALL) < 0
+                                                ? "."
+                                                : ", then restart it from its last checkpoint.")
                                 : "\nSubmit it again."))
                 .orElse(
                         result.isKnown()

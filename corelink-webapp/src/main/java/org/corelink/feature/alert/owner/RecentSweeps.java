@@ -4,10 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.corelink.job.cluster.JobBatches;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.cluster.Replicas;
-import org.corelink.job.cluster.Sweeps;
 
 /** The sweeps of the jobs that have just ended. It only searches again after a change. One thread. */
 public final class RecentSweeps {
@@ -26,7 +26,7 @@ public final class RecentSweeps {
             ended = latest;
             Set<Object> owners = latest.stream()
                     .flatMap(status -> status.job().parts().stream())
-                    .filter(Sweeps::mayJoin)
+                    .filter(JobBatches::mayJoin)
                     .map(Sweep::owner)
                     .collect(Collectors.toSet());
             sweeps = owners.isEmpty()
@@ -39,7 +39,7 @@ public final class RecentSweeps {
                                                     .result()
                                                     .noticed()
                                                     .isAfter(now.minus(JobTracker.RECENT)
-                                                            .minus(Sweeps.GAP))))
+                                                            .minus(JobBatches.GAP))))
                             .toList();
         }
         return sweeps;

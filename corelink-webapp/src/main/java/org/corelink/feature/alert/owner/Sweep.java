@@ -15,9 +15,9 @@ import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
+import org.corelink.job.cluster.JobBatches;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobTracker;
-import org.corelink.job.cluster.Sweeps;
 
 /**
  * Two or more {@code corelink run} jobs that a user submitted together on one node. They get one notification about their first failure, and
@@ -32,7 +32,7 @@ record Sweep(List<JobPart> jobs, Set<String> ids) {
 
     /** The sweeps that these jobs form. */
     static List<Sweep> find(List<JobPart> parts) {
-        return Sweeps.find(parts, Sweep::owner).stream()
+        return JobBatches.find(parts, Sweep::owner).stream()
                 .map(jobs -> new Sweep(jobs, jobs.stream().map(JobPart::id).collect(Collectors.toSet())))
                 .toList();
     }
@@ -80,7 +80,7 @@ record Sweep(List<JobPart> jobs, Set<String> ids) {
         boolean isNews = firstFailure().isPresent()
                 || isLong(jobs.getFirst().record().submitted(), end)
                 || jobs.stream().anyMatch(job -> result(job).isLost() || (isCrashed(job) && isUnwatched(job)));
-        if (!isNews || end.plus(Sweeps.GAP).isAfter(now) || end.isBefore(now.minus(JobTracker.RECENT))) {
+        if (!isNews || end.plus(JobBatches.GAP).isAfter(now) || end.isBefore(now.minus(JobTracker.RECENT))) {
             return Optional.empty();
         }
         JobPart last = jobs.getLast();

@@ -14,8 +14,11 @@ import org.corelink.job.JobFindings;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
+import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
+import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobPart;
+import org.corelink.job.cluster.JobStatus;
 import org.corelink.node.usage.ExitReason;
 import org.junit.jupiter.api.Test;
 
@@ -131,5 +134,31 @@ class SweepTest {
         add("anna", 0, 1, 2, 0);
 
         assertThat(Sweep.find(jobs).getFirst().summary(at(10))).isEmpty();
+    }
+
+    private List<String> warnings(int minute) {
+        List<JobStatus> all = jobs.stream()
+                .map(part -> new JobStatus(
+                        new Job(List.of(part), List.of()),
+                        part.record().isQueued() ? JobState.QUEUED : JobState.RUNNING,
+                        JobStatus.Progress.NONE,
+                        List.of(),
+                        null,
+                        false))
+                .toList();
+        return GpuWarnings.of(all, List.of(), at(minute))
+                .map(PersonalMessages.Personal::text)
+                .toList();
+    }
+
+    @Test
+    void leftoverIsOnlyReportedAfterFiveMinutesAndIfAJobWaits() {
+        add("anna", 0, 0, -1, 0);
+        addFindings(JobFindings.NONE.withLeftover(new JobFindings.Leftover("vllm", at(10))));
+        assertThat(warnings(60)).isEmpty();
+
+        add("ben", 1, -1, -1, 0);
+        assertThat(warnings(14)).isEmpty();
+        assertThat(warnings(15)).singleElement().asString().contains("vllm", "corelink kill ws1/1");
     }
 }

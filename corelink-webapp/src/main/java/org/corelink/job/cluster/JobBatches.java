@@ -14,34 +14,34 @@ import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.local.RunRequest;
 
-/** Groups the jobs of {@code corelink run} that a user has submitted together. */
-public final class Sweeps {
+/** Groups the jobs of {@code corelink run} that a user has submitted close in time, for one notification or one {@code wait}. A batch can have several sweeps. */
+public final class JobBatches {
     /** A job joins if it is submitted while another one is queued, or within this time after one starts or ends. */
     public static final Duration GAP = Duration.ofMinutes(2);
 
-    private Sweeps() {}
+    private JobBatches() {}
 
     public static boolean mayJoin(JobPart part) {
         JobLabels labels = part.record().labels();
         return labels.starter().isRun() && !labels.name().equals(RunRequest.SHELL);
     }
 
-    /** The sweeps of two or more jobs, each with its oldest job first. Only jobs with an equal {@code owner} belong together. */
+    /** The batches of two or more jobs, each with its oldest job first. Only jobs with an equal {@code owner} belong together. */
     public static List<List<JobPart>> find(List<JobPart> parts, Function<JobPart, Object> owner) {
         return parts.stream()
-                .filter(Sweeps::mayJoin)
+                .filter(JobBatches::mayJoin)
                 .sorted(Comparator.comparing((JobPart part) -> part.record().submitted())
                         .thenComparingLong(part -> part.record().number()))
                 .collect(Collectors.groupingBy(owner))
                 .values()
                 .stream()
                 .flatMap(jobs -> split(jobs).stream())
-                .filter(sweep -> sweep.size() > 1)
+                .filter(batch -> batch.size() > 1)
                 .toList();
     }
 
     private static List<List<JobPart>> split(List<JobPart> jobs) {
-        List<List<JobPart>> sweeps = new ArrayList<>();
+        List<List<JobPart>> batches = new ArrayList<>();
         NavigableSet<Instant> ends = new TreeSet<>();
         Instant lastQueued = Instant.MIN;
         for (JobPart job : jobs) {
@@ -49,16 +49,16 @@ public final class Sweeps {
             Instant earliest = record.submitted().minus(GAP);
             if (lastQueued.isBefore(earliest)
                     && ends.subSet(earliest, record.submitted()).isEmpty()) {
-                sweeps.add(new ArrayList<>());
+                batches.add(new ArrayList<>());
                 ends.clear();
             }
-            sweeps.getLast().add(job);
+            batches.getLast().add(job);
             Instant left = record.start() != null
                     ? record.start()
                     : record.result() != null ? record.result().time() : Instant.MAX;
             lastQueued = left.isAfter(lastQueued) ? left : lastQueued;
             Optional.ofNullable(record.result()).ifPresent(result -> ends.add(result.time()));
         }
-        return sweeps;
+        return batches;
     }
 }

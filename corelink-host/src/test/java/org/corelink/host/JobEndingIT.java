@@ -1,0 +1,128 @@
+package org.corelink.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.QueueHost.ANNA;
+import static org.corelink.host.QueueHost.BEN;
+import static org.corelink.testing.Eventually.eventually;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.testing.NeedsPrograms;
+import org.corelink.testing.NeedsRoot;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** How jobs end, and what their scripts get and leave behind. */
+@NeedsRoot
+@NeedsPrograms("gcc")
+class JobEndingIT extends SharedQueueHost {
+    /** Like PyTorch, it fails when its data loader dies. It prints while it saves. */
+    static final String TRAIN = """
+        $| = 1;
+        fork or sleep 1000, exit;
+        $SIG{CHLD} = sub { die "the loader has died" };
+        $SIG{TERM} = sub { $stop = 1 };
+        open PID, ">pid" and print PID "$$\\n" and close PID;
+        sleep 1 until $stop;
+        sleep 2;
+        print "saved\\n";
+        """;
+
+    @Override
+    int gpus() {
+        return 2;
+    }
+
+    @BeforeEach
+    void writeScript() throws Exception {
+        node.host.setProcess(1);
+        node.as(ANNA, "rm -f pid");
+        Files.writeString(folder.resolve(ANNA + "/train.pl"), TRAIN);
+    }
+
+    private long awaitPid() throws Exception {
+        Path file = folder.resolve(ANNA + "/pid");
+        eventually(() -> assertThat(file).content().endsWith("\n"));
+        return Long.parseLong(Files.readString(file).strip());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"perl train.pl", "bash -c 'perl train.pl | tee out; echo next'", "timeout 1h perl train.pl"})
+    void killLetsATrainingSaveAndThenStopsItsHelpers(String command) throws Exception {
+        String id = node.submit(ANNA, "--search gpu=0 " + command);
+        node.host.setProcess(awaitPid(), 0);
+        eventually(() -> assertThat(node.field(id, "gpuMemoryBytes")).matches("[1-9][0-9]+"));
+
+        assertThat(node.as(ANNA, "corelink kill %1$s; timeout 50 corelink wait %1$s; corelink logs %1$s".formatted(id)))
+                .contains("killed through CoreLink")
+                .endsWith("\nsaved\n0");
+        assertThat(node.as(
+                        ANNA, "grep -lsz ^HOME=$HOME /dev/null $(pgrep '^(perl|tee)$' | sed 's,.*,/proc/&/environ,')"))
+                .doesNotContain("/proc");
+    }
+
+    @Test
+    void leftoverWithItsOwnTitleKeepsItsGpuAndIsShown() throws Exception {
+        String id = node.submit(ANNA, "-n 2 perl -e '$0 = q(engine); fork or system(qq(echo $$ >pid)), sleep 1000'");
+        long pid = awaitPid();
+
+        eventually(() -> assertThat(node.as("0", "corelink jobs running"))
+                .contains("Its command has exited, but engine is still"));
+        assertThat(node.as(BEN, "corelink run --no-wait true")).endsWith("\n7");
+        node.as(ANNA, "corelink kill " + id);
+        eventually(() -> assertThat(RunningProcess.find(pid)).isEmpty());
+    }
+
+    @Test
+    void apptainerGetsTheGpusUnlessTheScriptDividesThem() throws Exception {
+        String print = "printenv APPTAINERENV_CUDA_VISIBLE_DEVICES SINGULARITYENV_CUDA_VISIBLE_DEVICES";
+        assertThat(node.as(ANNA, "corelink run -n 2 " + print + " 2>/dev/null")).isEqualTo("0,1\n0,1\n0");
+        assertThat(node.as(ANNA, "corelink run -n 2 sh -c 'CUDA_VISIBLE_DEVICES=1 " + print + "' 2>/dev/null"))
+                .isEqualTo("\n1");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        -d ./job    | #!/bin/sh\\n#SBATCH -t 5\\n#SBATCH -a 0-2\\n | 1
+        bash job    | # notes\\r\\n\\r\\n#SBATCH --gres=gpu:2\\r\\n  | 1
+        -d bash job | cat <<END\\n#SBATCH -t 5\\nEND\\n            | 0
+        -d bash job | ##SBATCH -t 5\\n                           | 0
+        """)
+    void sbatchLinesGetOneWarning(String command, String script, int warnings) throws Exception {
+        assertThat(node.as(
+                        ANNA,
+                        "printf '" + script + "' >job; chmod +x job; corelink run " + command
+                                + " 2>&1 | grep -c SBATCH"))
+                .startsWith(warnings + "\n");
+    }
+
+    @Test
+    void outputOfARunningJobIsShownAndNotStored() throws Exception {
+        String id = node.submit(
+                ANNA,
+                "--name talker sh -c 'echo loss $((6 * 7)); until [ -e more ]; do sleep 0.2; done; echo epoch $((1 +"
+                        + " 1)); sleep 1000'");
+        eventually(() -> assertThat(node.as("0", "corelink jobs --long " + id)).contains("  | loss 42"));
+        node.as(ANNA, "touch more");
+
+        eventually(() -> assertThat(node.as("0", "corelink jobs --long " + id)).contains("  | epoch 2"));
+        assertThat(node.as(ANNA, "corelink logs --tail 1 talker")).isEqualTo("epoch 2\n0");
+        assertThat(node.as(BEN, "corelink logs talker")).endsWith("\n2");
+        assertThat(node.as("0", "grep -r 'loss 42' " + node.host.data())).isEqualTo("\n1");
+    }
+
+    @Test
+    void successThatEndsWithATracebackMentionsIt() throws Exception {
+        String id = node.submit(
+                ANNA,
+                "--name agent printf 'Traceback (most recent call last):\\n  File \"t.py\", line 1\\nKeyError: 1\\n'");
+
+        assertThat(node.as(ANNA, "corelink wait " + id)).endsWith("finished: exit code 0\n0");
+        assertThat(node.as("0", "corelink jobs agent")).contains("its log ends with an error (KeyError)");
+    }
+}

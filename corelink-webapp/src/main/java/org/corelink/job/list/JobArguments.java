@@ -1,0 +1,103 @@
+package org.corelink.job.list;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.corelink.job.JobRecord;
+import org.corelink.job.cluster.JobPart;
+import org.corelink.shared.PrintableText;
+
+/** Tells jobs with the same name apart by the arguments that differ. Only a job's own node has its command line. */
+public final class JobArguments {
+    private static final int MAX_LENGTH = 60;
+    private static final Pattern OPTION = Pattern.compile("--?[A-Za-z][^=]*+");
+
+    private JobArguments() {}
+
+    /**
+     * Texts such as {@code --lr 3e-4}, by the IDs of their rows. A job is compared with the others of its sweep, or else with those of its directory.
+     *
+     * @param entries those before any search, so that a job keeps its text when it's the only match
+     * @param maySee whether the reader may see a job's command line
+     */
+    public static Map<String, String> of(List<JobEntry> entries, Predicate<JobRecord> maySee) {
+        List<JobPart> visible = entries.stream()
+                .flatMap(entry -> Stream.ofNullable(entry.status()))
+                .map(status -> status.job().parts().getFirst())
+                .filter(part -> part.record().command() != null
+                        && part.record().labels().starter().isRun()
+                        && maySee.test(part.record()))
+                .toList();
+        Map<String, String> texts = new HashMap<>();
+        compare(visible, job -> job.labels().sweep(), texts);
+        compare(visible.stream().filter(part -> !texts.containsKey(part.id())).toList(), _ -> "", texts);
+        texts.values().removeIf(String::isEmpty);
+        return texts;
+    }
+
+    private static void compare(List<JobPart> jobs, Function<JobRecord, String> key, Map<String, String> texts) {
+        for (List<JobPart> group : jobs.stream()
+                .collect(Collectors.groupingBy(part -> List.of(
+                        part.record().labels().user(),
+                        part.record().labels().name(),
+                        command(part).directory(),
+                        key.apply(part.record()))))
+                .values()) {
+            if (group.size() > 1) {
+                Iterator<String> differing = differing(
+                                group.stream().map(JobArguments::command).toList())
+                        .iterator();
+                group.forEach(part -> texts.put(part.id(), differing.next()));
+            }
+        }
+    }
+
+    private static JobRecord.JobCommand command(JobPart part) {
+        return Objects.requireNonNull(part.record().command());
+    }
+
+    static List<String> differing(List<JobRecord.JobCommand> commands) {
+        Set<String> common = new HashSet<>(arguments(commands.getFirst()));
+        commands.forEach(command -> common.retainAll(arguments(command)));
+        List<String> first = arguments(commands.getFirst());
+        // In "train.py 1 2" and "train.py 2 1", only the order differs.
+        boolean isAligned =
+                commands.stream().allMatch(command -> arguments(command).size() == first.size());
+        if (isAligned) {
+            commands.stream()
+                    .map(JobArguments::arguments)
+                    .forEach(own -> IntStream.range(0, own.size())
+                            .filter(place -> !own.get(place).equals(first.get(place)))
+                            .forEach(place -> common.remove(own.get(place))));
+        }
+        return commands.stream()
+                .map(command -> arguments(command).stream()
+                        .filter(each -> !common.contains(each))
+                        .collect(Collectors.joining(" ")))
+                .map(text -> text.length() > MAX_LENGTH ? PrintableText.cut(text, MAX_LENGTH - 1) + "…" : text)
+                .toList();
+    }
+
+    /** An option and its value count as one. The text of {@code sh -c} counts as its words. */
+    private static List<String> arguments(JobRecord.JobCommand command) {
+        List<String> arguments = new ArrayList<>();
+        boolean takesValue = false;
+        for (String word : command.line().replace("'", "").split(" ", -1)) {
+            boolean isOption = OPTION.matcher(word).lookingAt();
+            arguments.add(takesValue && !isOption ? arguments.removeLast() + " " + word : word);
+            takesValue = isOption && !word.contains("=");
+        }
+        return arguments;
+    }
+}
