@@ -12,6 +12,7 @@ public record FailureCause(Kind kind, String exception) {
         MISSING_MODULE("missing module"),
         NCCL_ERROR("NCCL error"),
         DISK_FULL("disk full"),
+        SHARED_MEMORY_FULL("/dev/shm full"),
         PORT_IN_USE("port in use"),
         EXCEPTION("an exception");
 

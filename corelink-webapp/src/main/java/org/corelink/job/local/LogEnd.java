@@ -2,25 +2,27 @@ package org.corelink.job.local;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.corelink.job.FailureCause;
 import org.corelink.job.FailureCause.Kind;
+import org.corelink.job.local.TracebackParser.Origin;
+import org.corelink.job.local.TracebackParser.Traceback;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the end of a failed job's log says.
+ * What the end of a job's log says.
  *
- * <p>The last Python exception counts, unless it's that of another thread, or only reports that another process has failed. So earlier errors that the job has handled, and
- * output after the traceback, don't matter. Without an exception, the last lines are searched for the known causes.
+ * <p>The last Python traceback counts, unless it's that of another thread, or only reports that another process has failed. A known cause
+ * anywhere in its chain beats its type. Errors that the job has recovered from don't count. Without a traceback, the last lines are searched
+ * for the known causes.
  *
  * @param cause null if none is found
  * @param excerpt the last lines up to the error, without control characters
@@ -37,19 +39,12 @@ public record LogEnd(@Nullable FailureCause cause, String excerpt) {
     /** An abort in C++ prints its stack after the message. */
     private static final int LAST_LINES = 60;
 
+    /** Fewer lines of progress can follow a fatal error, as when progress bars close. */
+    private static final int MIN_PROGRESS_LINES = 3;
+
+    private static final int MAX_CLOSING_LINES = 10;
+
     private static final Pattern ESCAPES = Pattern.compile("\\e\\[[0-9;?]*+[A-Za-z]");
-
-    /** What PyTorch, torchrun's {@code --tee}, Ray and {@code srun --label} put before the lines of a process. */
-    private static final Pattern PREFIX = Pattern.compile("(?:\\[[a-z]{1,10}[0-9]{1,5}\\]:(?=\\[)|\\[rank[0-9]{1,5}\\]:"
-            + " ?|\\[[a-z]{1,10}[0-9]{1,5}\\]:|\\([^()]{0,80}?pid=[^()]{1,60}\\) | ?[0-9]{1,4}: )*+");
-
-    private static final Pattern FRAME = Pattern.compile("[ |]++File \"[^\"]*+\", line [0-9].*+");
-    private static final Pattern EXCEPTION = Pattern.compile("(?:[A-Za-z_<][\\w<>]*+\\.)*+(_?[A-Z]\\w*+)(?::.*+)?");
-    private static final Pattern USUAL_TYPE = Pattern.compile(".*(?:Error|Exception)");
-
-    private static final Pattern NOT_FATAL =
-            Pattern.compile("Exception ignored|Exception in thread|Error in atexit|--- Logging error");
-    private static final Pattern CHAINED = Pattern.compile("During handling of the above|The above exception was");
 
     /** torchrun's report of a rank that got a signal other than SIGABRT, and so has printed nothing. */
     private static final Pattern KILLED_RANK = Pattern.compile("failed \\(exitcode: -(?!6\\))[0-9]++\\) local_rank");
@@ -66,121 +61,195 @@ public record LogEnd(@Nullable FailureCause cause, String excerpt) {
     private static final Pattern LOST_PEER = Pattern.compile(
             "Connection (?:closed|reset) by (?:remote )?peer|Broken pipe|NCCL|nccl|DistBackendError|DistNetworkError");
 
-    /** The first match counts: NCCL also reports that memory or a port was missing. */
-    private static final List<Map.Entry<Kind, Pattern>> KNOWN = List.of(
-            known(
-                    Kind.GPU_OUT_OF_MEMORY,
-                    "(?:CUDA|HIP)(?: error:| failure(?: 2)?)? '?out of"
-                        + " memory|(?:torch|cuda|memory)\\.OutOfMemoryError|cudaErrorMemoryAllocation|CUDA_ERROR_OUT_OF_MEMORY|CU(?:BLAS|DNN)_STATUS_ALLOC_FAILED|ResourceExhaustedError|RESOURCE_EXHAUSTED:"
-                        + " Out of memory"),
-            known(Kind.MISSING_MODULE, "ModuleNotFoundError|No module named"),
-            known(
-                    Kind.DISK_FULL,
-                    "No space left on device|Disk quota exceeded|PytorchStreamWriter failed"
-                            + " writing|inline_container.cc:[0-9]++\\] \\. unexpected pos"),
-            known(Kind.PORT_IN_USE, "address already in use|EADDRINUSE"),
-            known(
-                    Kind.NCCL_ERROR,
-                    "NCCL (?:error|communicator was aborted|watchdog)|nccl[A-Z][a-z]++Error|Watchdog caught collective"
-                            + " operation timeout"));
+    /** These also report another process's failure, but their type counts if the log has nothing better. */
+    private static final Pattern WRAPPER = Pattern.compile(
+            "(?i:See (?:stack trace|root cause))|Engine(?:Dead|Generate)Error|Engine core initialization failed");
 
-    /** An exception in the line with this index, printed by the process with this prefix. */
-    private record Raised(int index, String prefix, String type, String line) {}
+    /** A parent can report a child's failure with these, in any words. */
+    private static final Set<String> GENERAL_TYPES =
+            Set.of("RuntimeError", "Exception", "ActorDiedError", "RayActorError");
 
-    private static Map.Entry<Kind, Pattern> known(Kind kind, String pattern) {
-        return Map.entry(kind, Pattern.compile(pattern, Pattern.CASE_INSENSITIVE));
+    /** Reads a failed job's log. If {@code isError} is false, as after a signal, the result only has the last lines. */
+    public static LogEnd of(String text, boolean isError) {
+        List<String> lines = lines(text);
+        return isError ? new Analysis(lines).failure() : new LogEnd(null, excerpt(lines));
     }
 
-    /** {@code isError} is false if a signal has ended the job, of which the log knows nothing. */
-    public static LogEnd of(String text, boolean isError) {
-        List<String> lines = ESCAPES.matcher(text)
+    /** Reads the log of a job that exited with 0. The result is {@link #NONE} unless the log ends with a traceback, of any thread. */
+    public static LogEnd ofSuccess(String text) {
+        return new Analysis(lines(text)).success();
+    }
+
+    private static List<String> lines(String text) {
+        return ESCAPES.matcher(text)
                 .replaceAll("")
                 .lines()
-                .map(line -> PrintableText.cut(line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " "), MAX_LINE)
-                        .stripTrailing())
+                .map(line ->
+                        line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]", " ").stripTrailing())
                 .filter(line -> !line.isEmpty())
                 .toList();
-        Optional<Raised> raised = isError ? deciding(exceptions(lines)) : Optional.empty();
-        int killed = IntStream.range(0, lines.size())
-                .filter(index -> KILLED_RANK.matcher(lines.get(index)).find())
-                .max()
-                .orElse(-1);
-        if (killed >= 0
-                && raised.stream().allMatch(each -> LOST_PEER.matcher(each.line).find())) {
-            return new LogEnd(null, excerpt(lines.subList(killed, killed + 1)));
-        }
-        if (raised.isPresent()) {
-            Kind kind = kindOf(raised.get().line).orElse(Kind.EXCEPTION);
-            return new LogEnd(
-                    new FailureCause(kind, raised.get().type), excerpt(lines.subList(0, raised.get().index + 1)));
-        }
-        for (int index = lines.size() - 1; isError && index >= Math.max(0, lines.size() - LAST_LINES); index--) {
-            Optional<Kind> kind = kindOf(lines.get(index));
-            if (kind.isPresent()) {
-                return new LogEnd(new FailureCause(kind.get(), ""), excerpt(lines.subList(0, index + 1)));
+    }
+
+    /** Chooses among the errors of all processes. Tracebacks and output are sorted latest first. */
+    private static final class Analysis {
+        private final List<String> lines;
+        private final List<Traceback> tracebacks = new ArrayList<>();
+        private final List<LogLine> output = new ArrayList<>();
+
+        /** The job has recovered from the errors before this line. */
+        private final int recovered;
+
+        Analysis(List<String> lines) {
+            this.lines = lines;
+            for (List<LogLine> process : IntStream.range(0, lines.size())
+                    .mapToObj(index -> LogLine.parse(index, lines.get(index)))
+                    .filter(line -> !line.text().isEmpty())
+                    .collect(Collectors.groupingBy(LogLine::process))
+                    .values()) {
+                TracebackParser parser = new TracebackParser(process);
+                tracebacks.addAll(parser.tracebacks());
+                output.addAll(parser.output());
             }
+            tracebacks.removeIf(each -> each.origin() == Origin.IGNORED);
+            tracebacks.sort(Comparator.comparingInt(each -> -each.line().index()));
+            output.sort(Comparator.comparingInt(line -> -line.index()));
+            recovered = Math.max(
+                    output.stream()
+                            .filter(LogLine::isProgress)
+                            .skip(MIN_PROGRESS_LINES - 1)
+                            .mapToInt(LogLine::index)
+                            .findFirst()
+                            .orElse(-1),
+                    output.stream()
+                            .filter(LogLine::isRecovery)
+                            .mapToInt(LogLine::index)
+                            .findFirst()
+                            .orElse(-1));
         }
-        return new LogEnd(null, excerpt(lines));
-    }
 
-    private static Optional<Kind> kindOf(String line) {
-        return KNOWN.stream()
-                .filter(each -> each.getValue().matcher(line).find())
-                .map(Map.Entry::getKey)
-                .findFirst();
-    }
-
-    /** An exception follows the frames of a traceback. Other output can get in between, but then only a usual name counts. */
-    private static List<Raised> exceptions(List<String> lines) {
-        List<Raised> found = new ArrayList<>();
-        Map<String, Integer> lastFrames = new HashMap<>();
-        // The processes whose next exception doesn't count, and those whose last one didn't.
-        Set<String> ignoring = new HashSet<>();
-        Set<String> ignored = new HashSet<>();
-        for (int index = 0; index < lines.size(); index++) {
-            Matcher start = PREFIX.matcher(lines.get(index));
-            String prefix = start.lookingAt() ? start.group() : "";
-            String line = lines.get(index).substring(prefix.length());
-            Integer frame = lastFrames.get(prefix);
-            Matcher exception = EXCEPTION.matcher(line);
-            if (NOT_FATAL.matcher(line).lookingAt()
-                    || (ignored.contains(prefix) && CHAINED.matcher(line).lookingAt())) {
-                ignoring.add(prefix);
-            } else if (FRAME.matcher(line).matches()
-                    || (frame != null && frame == index - 1 && line.startsWith("  "))) {
-                lastFrames.put(prefix, index);
-            } else if (frame != null
-                    && exception.matches()
-                    && (frame == index - 1
-                            || USUAL_TYPE.matcher(exception.group(1)).matches())) {
-                lastFrames.remove(prefix);
-                if (ignoring.remove(prefix)) {
-                    ignored.add(prefix);
-                } else {
-                    ignored.remove(prefix);
-                    found.add(new Raised(index, prefix, exception.group(1), line));
-                }
+        LogEnd failure() {
+            List<Traceback> fatal = tracebacks.stream()
+                    .filter(each -> each.origin() != Origin.THREAD)
+                    .toList();
+            // PyTorch only puts the rank before an uncaught exception, so any progress after that is another rank's.
+            List<Traceback> recent = fatal.stream()
+                    .filter(each -> each.line().index() > recovered
+                            || each.line().process().contains("[rank"))
+                    .toList();
+            Optional<Traceback> error = deciding(recent);
+            Optional<LogLine> killed = output.stream()
+                    .filter(line -> KILLED_RANK.matcher(line.text()).find())
+                    .findFirst();
+            if (killed.isPresent() && error.stream().allMatch(Analysis::isLostPeer)) {
+                return new LogEnd(null, excerpt(List.of(lines.get(killed.get().index()))));
             }
+            return error.map(this::explain)
+                    .or(() -> causesInOutput().findFirst().map(this::result))
+                    // Other workers make progress until their launcher notices the failure.
+                    .or(() -> recent.isEmpty()
+                            ? Optional.empty()
+                            : deciding(fatal).map(this::explain))
+                    .orElseGet(() -> new LogEnd(null, excerpt(lines)));
         }
-        return found;
+
+        LogEnd success() {
+            List<Traceback> recent = tracebacks.stream()
+                    .filter(each -> each.line().index() > recovered)
+                    .toList();
+            if (recent.isEmpty()) {
+                return NONE;
+            }
+            Traceback last = recent.getFirst();
+            List<LogLine> closing = output.stream()
+                    .filter(line -> line.index() > last.line().index() && !line.isWandb())
+                    .toList();
+            // torchrun's message has several lines for each rank.
+            boolean isAtEnd =
+                    (closing.size() <= MAX_CLOSING_LINES || last.type().equals("ChildFailedError"))
+                            && closing.stream().noneMatch(LogLine::isProgress);
+            Traceback error = deciding(recent).orElse(last);
+            return isAtEnd && !error.type().equals("KeyboardInterrupt") ? explain(error) : NONE;
+        }
+
+        private static Optional<Traceback> deciding(List<Traceback> all) {
+            Set<String> seen = new HashSet<>();
+            // Only the last exception of each process has ended it.
+            return all.stream()
+                    .filter(each -> each.cause().isPresent() || !(RELAYS.contains(each.type()) || isWrapper(each)))
+                    .filter(each -> seen.add(source(each)))
+                    .min(Comparator.comparing(Analysis::isLostPeer))
+                    .or(() -> all.stream().filter(Analysis::isWrapper).findFirst());
+        }
+
+        private LogEnd explain(Traceback error) {
+            boolean isIndirect =
+                    isWrapper(error) || isLostPeer(error) || error.line().text().contains("exited unexpectedly");
+            return error.cause()
+                    .filter(KnownCause::isSpecific)
+                    .or(() -> isIndirect || GENERAL_TYPES.contains(error.type())
+                            ? causeInWorker(error)
+                            : Optional.empty())
+                    .or(() -> isIndirect
+                            ? causesInOutput().filter(KnownCause::isMemory).findFirst()
+                            : Optional.empty())
+                    .or(error::cause)
+                    .map(this::result)
+                    .orElseGet(() -> result(
+                            new FailureCause(Kind.EXCEPTION, error.type()),
+                            error.line().index()));
+        }
+
+        /** Searches the last traceback of each other process, and of a thread if the error blames one. */
+        private Optional<KnownCause> causeInWorker(Traceback error) {
+            Set<String> seen = new HashSet<>(Set.of(source(error)));
+            boolean blamesThread = error.line().text().contains("thread");
+            return tracebacks.stream()
+                    .filter(each -> each.line().index() > recovered && seen.add(source(each)))
+                    .filter(each -> each.origin() != Origin.THREAD || blamesThread)
+                    .filter(each -> each.origin() != Origin.MAIN
+                            || !each.line().process().isEmpty())
+                    .flatMap(each -> each.cause().stream())
+                    .filter(KnownCause::isSpecific)
+                    .findFirst();
+        }
+
+        private Stream<KnownCause> causesInOutput() {
+            return output.stream()
+                    .limit(LAST_LINES)
+                    .filter(line -> line.index() > recovered && !line.isWarning())
+                    .flatMap(line -> KnownCause.find(List.of(line), false).stream());
+        }
+
+        private static String source(Traceback traceback) {
+            return traceback.line().process() + traceback.origin();
+        }
+
+        private static boolean isWrapper(Traceback traceback) {
+            return WRAPPER.matcher(traceback.line().text()).find();
+        }
+
+        private static boolean isLostPeer(Traceback traceback) {
+            return traceback.cause().filter(KnownCause::isSpecific).isEmpty()
+                    && LOST_PEER.matcher(traceback.line().text()).find();
+        }
+
+        private LogEnd result(KnownCause cause) {
+            return result(new FailureCause(cause.kind(), ""), cause.index());
+        }
+
+        private LogEnd result(FailureCause cause, int index) {
+            return new LogEnd(cause, excerpt(lines.subList(0, index + 1)));
+        }
     }
 
-    private static Optional<Raised> deciding(List<Raised> all) {
-        List<Raised> latestFirst = all.reversed().stream()
-                .filter(each -> !RELAYS.contains(each.type))
+    private static String excerpt(List<String> all) {
+        List<String> lines = all.stream()
+                .skip(Math.max(0, all.size() - MAX_EXCERPT_LINES))
+                .map(line -> PrintableText.cut(line, MAX_LINE).stripTrailing())
                 .toList();
-        Set<String> seen = new HashSet<>();
-        // Only the last exception of each process has ended it.
-        return latestFirst.stream().filter(each -> seen.add(each.prefix)).toList().stream()
-                .min(Comparator.comparing(each -> LOST_PEER.matcher(each.line).find()));
-    }
-
-    private static String excerpt(List<String> lines) {
         int first = lines.size();
         int length = 0;
-        while (first > 0
-                && lines.size() - first < MAX_EXCERPT_LINES
-                && length + lines.get(first - 1).length() < MAX_EXCERPT) {
+        while (first > 0 && length + lines.get(first - 1).length() < MAX_EXCERPT) {
             length += lines.get(--first).length() + 1;
         }
         return String.join("\n", lines.subList(first, lines.size()));

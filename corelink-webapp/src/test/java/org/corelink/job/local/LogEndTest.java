@@ -2,11 +2,20 @@ package org.corelink.job.local;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.corelink.job.FailureCause;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** {@code CommonToolsIT} has the logs of real programs. */
 class LogEndTest {
@@ -110,5 +119,53 @@ class LogEndTest {
                 .hasSizeLessThan(1_000)
                 .endsWith("red  ]0;title")
                 .doesNotContain("\u001b");
+    }
+
+    static Stream<Arguments> endings() throws IOException {
+        try (InputStream in = Objects.requireNonNull(LogEndTest.class.getResourceAsStream("log-endings.txt"))) {
+            String table = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replaceAll("(?m)^(.*)<frames>", traceback("$1", "").stripTrailing());
+            return Pattern.compile("(?m)^== ")
+                    .splitAsStream(table)
+                    .skip(1)
+                    .map(entry -> Arguments.of((Object[]) entry.split(" => |\n", 3)));
+        }
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("endings")
+    void endingHasItsCauseAndItsLine(String name, String expected, String marked) {
+        String log = marked.replace(" <<", "");
+        boolean isSuccess = name.startsWith("exit 0");
+        LogEnd end = isSuccess ? LogEnd.ofSuccess(log) : LogEnd.of(log, true);
+        FailureCause cause = end.cause();
+        assertThat(cause == null ? "none" : cause.describe()).as(name).isEqualTo(expected);
+        assertThat(end.equals(LogEnd.NONE)).isEqualTo(isSuccess && cause == null);
+        marked.lines()
+                .filter(line -> line.endsWith(" <<"))
+                .forEach(line -> assertThat(end.excerpt()).as(name).contains(line.replace(" <<", "")));
+    }
+
+    @Test
+    void logWithoutAnErrorHasItsPlainLastLines() {
+        String log = traceback("", "KeyError: 1") + "failed (exitcode: -9) local_rank: 1\nrestarted";
+        assertThat(LogEnd.of(log, false)).isEqualTo(new LogEnd(null, log));
+    }
+
+    @Test
+    void tracebackFarFromTheEndOfASuccessDoesNotCount() {
+        assertThat(LogEnd.ofSuccess(traceback("", "KeyError: 1") + "converted a file\n".repeat(11)))
+                .isEqualTo(LogEnd.NONE);
+    }
+
+    @Test
+    @Timeout(60)
+    void repetitiveLogsAreReadQuickly() {
+        String error = traceback("", "KeyError: 1");
+        for (String part : List.of(
+                " ", "a.", "nccl", "1: ", "/dev/shm", "if ", "x\n", error, "The above exception was\n" + error)) {
+            assertThat(cause(error + part.repeat(300_000 / part.length()) + "x"))
+                    .isEqualTo("KeyError");
+        }
     }
 }
