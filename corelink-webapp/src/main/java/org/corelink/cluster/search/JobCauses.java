@@ -14,11 +14,11 @@ public final class JobCauses {
     static final Pattern SHOWN = Pattern.compile("(?i)(?<![^\\s:=\"(-])(?:"
             + String.join(
                             "|",
-                            "(?:gpu )?out of (?:gpu |shared )?memory",
+                            "(?:gpu )?out of (?:gpu )?memory",
                             "missing module",
                             "nccl error",
                             "disk full",
-                            "shared memory full",
+                            "(?:shared memory|/dev/shm) full",
                             "port in use",
                             "time limit",
                             "preempted",

@@ -94,7 +94,7 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
         boolean isSignal = code > Exit.SIGNAL_OFFSET
                 && code <= Exit.SIGNAL_OFFSET + MAX_SIGNAL
                 && code != Exit.SIGNAL_OFFSET + SIGABRT;
-        LogEnd log = code == 0 ? LogEnd.NONE : LogEnd.of(message.text("text"), !isSignal);
+        LogEnd log = code == 0 ? LogEnd.ofSuccess(message.text("text")) : LogEnd.of(message.text("text"), !isSignal);
         Optional<JobRecord> job = recorder.onReport(client, code, Duration.ofSeconds(message.number("uptime")), log);
         if (job.isPresent()) {
             if (code == 0) {
