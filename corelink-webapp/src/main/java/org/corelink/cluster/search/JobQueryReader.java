@@ -359,7 +359,12 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
     /** Takes the ID of a sweep, or of one of its jobs. */
     private Predicate<SearchedJob> ofSweep(String value) {
         String sweep = bareWords.sweeps().apply(value).orElse(value);
-        return job -> !sweep.isEmpty() && job.sweep().equalsIgnoreCase(sweep);
+        Predicate<SearchedJob> filter = job -> !sweep.isEmpty() && job.sweep().equalsIgnoreCase(sweep);
+        if (bareWords.jobs().stream().noneMatch(filter)) {
+            findings.doubts.add("No recent job is in the sweep \"" + value
+                    + "\". Name a sweep by one of its jobs, as in sweep:ws2/17");
+        }
+        return filter;
     }
 
     private static Predicate<SearchedJob> ofState(String word, int place) throws QueryException {

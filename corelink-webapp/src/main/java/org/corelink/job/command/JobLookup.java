@@ -44,7 +44,7 @@ import org.corelink.ui.terminal.CommandSyntax;
 /** Finds the jobs that the caller of a local command names. */
 @Impure
 public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Instant now, SlurmLookup slurm) {
-    private static final Pattern ID = Pattern.compile("(?:([^/\\s,]++)/)?([0-9]{1,18})");
+    private static final Pattern ID = Pattern.compile("(?!(?i:[-!]?sweep!?[:=]))(?:([^/\\s,]++)/)?([0-9]{1,18})");
     /** The longer prefix is for a cluster that has a node named slurm. */
     private static final Pattern SLURM_ID = Pattern.compile("(?i)slurm(-job)?/(" + SlurmRow.ID + ")");
 

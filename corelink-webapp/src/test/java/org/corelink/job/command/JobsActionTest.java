@@ -212,6 +212,8 @@ class JobsActionTest {
                 "mine,\"\"",
                 "mine,name:\"\"",
                 "-faild",
+                "sweep:1",
+                "-sweep:99",
                 "mine,not,kep",
                 "-9,1",
                 "-15",
@@ -306,12 +308,13 @@ class JobsActionTest {
         add(2, "anna", "", Duration.ofHours(5), 1);
         add(3, "anna", "", Duration.ofMinutes(5), 0);
 
+        assertThat(jobs("anna", false, "-q", "sweep:ws1/2").lines()).containsExactly("ws1/3", "ws1/2");
         assertThat(jobs("anna", false, "-q", "succeeded").lines()).containsExactly("ws1/3");
         assertThat(jobs("anna", false, "-q", "exit code 1").lines()).containsExactly("ws1/2");
         for (String search : List.of("state:succeeded", "sweep:s1", "sweep:2", "sweep=ws1/2")) {
             assertThat(selected(search)).as(search).containsExactly("seeds");
         }
-        for (String search : List.of("succeeded", "sweep:1", "sweep:99", "cause:-")) {
+        for (String search : List.of("succeeded", "cause:-")) {
             assertThat(selected(search)).as(search).isEmpty();
         }
     }
