@@ -197,4 +197,13 @@ class ContainerOwnerIT {
         assertThat(output.contains("stop it with: docker kill ")).as(output).isEqualTo(label.isEmpty());
         await(() -> assertThat(host.run("docker ps --quiet")).as(output).isEmpty());
     }
+
+    @Test
+    void forcedKillWarnsOfAContainerThatIsOnNoGpu() throws IOException {
+        String id = host.runAs("anna", "corelink run -d -- " + RUN + "--rm" + IMAGE + " 2>/dev/null");
+        await(() -> assertThat(host.run("docker ps --quiet")).isNotEmpty());
+
+        assertThat(host.tryAs("anna", "corelink kill --force " + id).output())
+                .contains("may go on. Find it with docker ps");
+    }
 }

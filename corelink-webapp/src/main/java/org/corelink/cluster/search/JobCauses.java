@@ -22,6 +22,7 @@ public final class JobCauses {
                             "port in use",
                             "time limit",
                             "preempted",
+                            "killed(?: through corelink)?",
                             "exit code [0-9]{1,3}",
                             "oom",
                             "sig(?:term|kill|int|segv|abrt|bus|hup)",

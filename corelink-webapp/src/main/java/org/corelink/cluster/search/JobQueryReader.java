@@ -27,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
 
     private static final String KEYS =
-            "Jobs have user, node, name, state, cause, sweep, type, gpus, util, vram, cpu, ram, runtime and waited";
+            "Jobs have user, node, name, state, cause, sweep, args, type, gpus, util, vram, cpu, ram, runtime and"
+                    + " waited";
 
     private static final List<String> STATES = List.of(
             "running", "stalled", "queued", "reserved", "allocated", "finished", "failed", "stopped", "unknown");
@@ -348,10 +349,10 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
             case "id" -> bareWords.ofId(value).orElse(job -> hasId(job, value));
             case "state" -> ofState(value.toLowerCase(Locale.ROOT), place);
             // Nodes could have labels with these keys before jobs did.
-            case "cause", "sweep" ->
-                labels != null && labels.contains(key)
-                        ? null
-                        : key.equals("cause") ? JobCauses.matching(value) : ofSweep(value);
+            case String label when labels != null && labels.contains(label) -> null;
+            case "cause" -> JobCauses.matching(value);
+            case "sweep" -> ofSweep(value);
+            case "args" -> job -> job.user().equals(user) && job.hasArgument(value);
             default -> null;
         };
     }

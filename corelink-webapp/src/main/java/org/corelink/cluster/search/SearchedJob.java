@@ -47,6 +47,9 @@ public interface SearchedJob {
     /** Empty for none. */
     String sweep();
 
+    /** Whether its command has this argument, value or {@code option=value}. Only its owner may learn that. */
+    boolean hasArgument(String text);
+
     /** How and why it ended, as lists and JSON say it. */
     Stream<String> causes();
 

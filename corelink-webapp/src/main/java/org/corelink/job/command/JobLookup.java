@@ -45,6 +45,8 @@ import org.corelink.ui.terminal.CommandSyntax;
 @Impure
 public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Instant now, SlurmLookup slurm) {
     private static final Pattern ID = Pattern.compile("(?!(?i:[-!]?sweep!?[:=]))(?:([^/\\s,]++)/)?([0-9]{1,18})");
+    private static final String BY_RESULT = "To select jobs by their result, write ";
+
     /** The longer prefix is for a cluster that has a node named slurm. */
     private static final Pattern SLURM_ID = Pattern.compile("(?i)slurm(-job)?/(" + SlurmRow.ID + ")");
 
@@ -387,7 +389,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
     /** Adds how {@code kill} and {@code rerun} select a result, if the search seems to mean one. */
     static String withKeyedTerm(String message, String search) {
         return JobCauses.keyedTerm(search)
-                .map(term -> message.replaceFirst("(?<!\\.)$", ".") + " To select jobs by their result, write " + term)
+                .map(term -> message.replaceFirst("(?<!\\.)$", ".") + " " + BY_RESULT + term)
                 .orElse(message);
     }
 
@@ -417,9 +419,19 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
         }
     }
 
-    /** For a search without a match: how to list names, with a leading space; empty unless the words are the names of several jobs. */
+    /** For a search without a match: how to search for arguments or several names, with a leading space; empty unless the words are such. */
     String adviceOnNames(List<String> words) {
         List<String> names = split(words);
+        if (names.size() == 1
+                && !tracker.records(
+                                now.minus(JobPeriod.DAY.length()),
+                                part -> part.record().labels().user().equals(caller.person())
+                                        && !part.record().labels().name().equals(names.getFirst())
+                                        && JobArguments.has(part.record(), names.getFirst()))
+                        .isEmpty()) {
+            return " To search the arguments of your jobs on this node, write: "
+                    + ShellWord.of("args:" + names.getFirst());
+        }
         Set<String> known =
                 tracker.all().stream().map(status -> status.job().name()).collect(Collectors.toSet());
         return names.size() > 1 && known.containsAll(names)
@@ -443,7 +455,9 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
         requireSlurmsList();
         JobList found = filter(list, String.join(" ", words), isStrict);
         if (!found.hints().isEmpty()) {
-            throw CommandException.usage(withKeyedTerm(found.hints().getFirst(), String.join(" ", words)));
+            throw CommandException.usage(JobCauses.keyedTerm(String.join(" ", words))
+                    .map(term -> BY_RESULT + term)
+                    .orElse(found.hints().getFirst()));
         }
         return found.filter(entry -> caller.mayView()
                 || (entry.isOf(caller.user()) && ids(entry).stream().anyMatch(id -> isHere(id) || id.isInSlurm())));

@@ -127,7 +127,7 @@ public final class JobTable {
                                 : entry.user() + (entry.isUserGuessed() ? "?" : "")),
                 JobColumn.text(
                         "NAME",
-                        isPipe ? MIN_TEXT : 2 * MIN_TEXT,
+                        isPipe ? MIN_TEXT : 3 * MIN_TEXT,
                         entry -> entry.name().isEmpty() ? "-" : entry.name()),
                 JobColumn.text(
                         "ARGUMENTS", 3 * MIN_TEXT, entry -> isPipe ? "" : arguments.getOrDefault(entry.id(), "")),

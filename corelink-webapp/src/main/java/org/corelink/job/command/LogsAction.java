@@ -119,8 +119,10 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         List<Job> found = named.isEmpty() ? own : named;
         Job job = found.stream()
                 .max(Comparator.comparing(Job::hasStarted).thenComparing(Job::start))
-                .orElseThrow(() -> CommandException.usage(
-                        "None of your detached jobs matches this search. To list your jobs: corelink jobs mine"));
+                .orElseThrow(() -> CommandException.usage("None of your detached jobs matches this search."
+                        + Optional.of(jobs.adviceOnNames(arguments.words()))
+                                .filter(advice -> !advice.isEmpty())
+                                .orElse(" To list your jobs: corelink jobs mine")));
         ClientSteps steps = new ClientSteps();
         if (found.size() > 1) {
             steps.warn(

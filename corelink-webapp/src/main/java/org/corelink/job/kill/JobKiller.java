@@ -211,6 +211,10 @@ public final class JobKiller {
     private void signalFor(Caller caller, Job job, KillPlan plan, boolean isForced, ClientSteps steps)
             throws InterruptedException {
         List<RunningProcess> processes = plan.processes();
+        if (isForced && plan.missesContainer()) {
+            steps.warn("Warning: Docker can't pass SIGKILL on, so the container of " + job.shortId()
+                    + " may go on. Find it with docker ps, and stop it with docker kill.");
+        }
         if (!plan.spared().isEmpty()) {
             steps.warn("Only your own processes of " + job.shortId() + " get the signal." + plan.describeSpared());
         }

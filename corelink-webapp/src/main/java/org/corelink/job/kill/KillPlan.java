@@ -59,6 +59,15 @@ record KillPlan(
         return new KillPlan(List.of(), obstacle, List.of(), List.of());
     }
 
+    /** Whether it has Docker's client but not its container, which CoreLink only knows once that is on a GPU. */
+    boolean missesContainer() {
+        List<LinuxProcess> all = Stream.concat(processes.stream(), spared.stream())
+                .map(process -> LinuxProcess.of(process.pid()))
+                .toList();
+        return all.stream().anyMatch(process -> process.name().equals("docker"))
+                && all.stream().allMatch(process -> ProcessContainer.of(process).isEmpty());
+    }
+
     /** What the signals leave running, and how to stop it, with a leading space; empty for nothing. */
     String describeSpared() {
         return spared.stream()

@@ -46,6 +46,17 @@ public final class JobArguments {
         return texts;
     }
 
+    /** Whether the command of a job of {@code run} has these whole words. {@code lr=3e-4} also finds {@code --lr 3e-4}. */
+    public static boolean has(JobRecord job, String text) {
+        return job.command() != null
+                && job.labels().starter().isRun()
+                && plainWords(job.command().line()).contains(plainWords(text));
+    }
+
+    private static String plainWords(String text) {
+        return (" " + text + " ").replaceAll("[ ='\"]++(?:--?(?=[A-Za-z]))?", " ");
+    }
+
     private static void compare(List<JobPart> jobs, Function<JobRecord, String> key, Map<String, String> texts) {
         for (List<JobPart> group : jobs.stream()
                 .collect(Collectors.groupingBy(part -> List.of(

@@ -55,6 +55,12 @@ public record ListedJob(JobEntry entry, Map<NodeId, NodeView> nodes, Instant now
     }
 
     @Override
+    public boolean hasArgument(String text) {
+        return entry.status() != null
+                && JobArguments.has(entry.status().job().parts().getFirst().record(), text);
+    }
+
+    @Override
     public String sweep() {
         return entry.status() == null ? "" : entry.status().job().sweep();
     }

@@ -242,7 +242,10 @@ final class OpenJob {
     /** The wrapper reports the command's exit code. Like any shell, it adds 128 to a signal. */
     void onReport(int code, Instant time, LogEnd log) {
         // A job that has worked on its GPUs and exits with 0 has dealt with its errors.
-        if (code != 0 || gpus.values().stream().noneMatch(GpuUse::wasUsed)) {
+        // The programs of a killed script may still be saving, so the log isn't complete.
+        boolean isSaving =
+                killed != null && workers().anyMatch(worker -> !worker.process().equals(runProcess));
+        if (code == 0 ? gpus.values().stream().noneMatch(GpuUse::wasUsed) : !isSaving) {
             findings = findings.with(log.cause());
             command = command == null ? null : command.withLogEnd(log.excerpt());
         }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import org.corelink.job.JobRecord;
+import org.corelink.job.JobState;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.job.local.LogEnd;
 import org.corelink.job.queue.QueueClient;
@@ -41,7 +42,7 @@ public final class JobOutput {
         if (command == null || command.file().isEmpty() || job.start() == null) {
             return "";
         }
-        if (!command.logEnd().isEmpty()) {
+        if (!command.logEnd().isEmpty() || (job.result() != null && job.result().state() != JobState.FINISHED)) {
             return command.logEnd();
         }
         Optional<Runner> runner = Optional.ofNullable(recorder.runProcesses().get(job.number()))

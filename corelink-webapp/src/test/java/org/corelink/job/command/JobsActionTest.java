@@ -326,6 +326,10 @@ class JobsActionTest {
 
         assertThat(List.of(jobs("anna", true, "failed"), jobs("anna", false, "--long", "failed")))
                 .allSatisfy(text -> assertThat(text).contains("--seed 2").doesNotContain("secret"));
+        assertThat(jobs("anna", false, "-q", "args:seed=2").lines()).containsExactly("ws1/2");
+        assertThat(jobs("ben", false, "-q", "args:secret") + jobs("anna", false, "-q", "args:sec"))
+                .isEmpty();
+        assertThat(reply("anna", false, "secret").error()).contains("args:secret");
         assertThat(jobs("ben", true, "failed") + jobs("anna", false, "failed")).doesNotContain("--seed");
     }
 }
