@@ -135,6 +135,7 @@ final class Typist implements AutoCloseable {
         browser.confirmPassword(PASSWORD);
         browser.open(path);
         browser.await("a live page", () -> browser.is("#connection[data-state=live]"));
+        browser.all("#rule-settings > summary").forEach(summary -> summary.click());
     }
 
     /** All answers take so many milliseconds more from now on. */
