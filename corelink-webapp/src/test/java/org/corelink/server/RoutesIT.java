@@ -28,6 +28,9 @@ class RoutesIT extends SharedConsole {
         no-such-page                        | 404 | Page not found
         no-such-page.xhtml                  | 404 | Page not found
         no/such/folder/page.xhtml           | 404 | Page not found
+        jobs/                               | 404 | Page not found
+        jobs/no-such-node/1                 | 404 | Page not found
+        jobs/slurm/7                        | 200 | slurm/7
         WEB-INF/web.xml                     | 404 | Page not found
         META-INF/MANIFEST.MF                | 404 | Page not found
         assets/no-such-script.js            | 404 | Page not found

@@ -8,13 +8,16 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.People;
 import org.corelink.feature.manual.ManualPages;
-import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.list.JobEntry;
+import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobPeriod;
+import org.corelink.job.slurm.SlurmListing;
+import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
 import org.corelink.ui.context.Console;
@@ -55,19 +58,30 @@ final class FindServlet extends HttpServlet {
         return request.isUserInRole(Role.ADMIN.roleName());
     }
 
+    /** The jobs that the Jobs tab finds; none if the text isn't a search for jobs. */
+    private List<JobEntry> jobs(String search, String reader, ClusterView view) {
+        JobTracker tracker = console.get(JobTracker.class);
+        JobList all = JobList.of(tracker, JobPeriod.DAY, view, Instant.now())
+                .with(SlurmLookup.live(console.get(SlurmListing.class), tracker, view), view);
+        try {
+            return all.search(search, reader, view)
+                    .filter(entry -> entry.status() != null)
+                    .entries();
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
+    }
+
     private List<Place> find(String question, HttpServletRequest request) throws IOException {
         ClusterView view = console.view();
         List<Place> found = new ArrayList<>(Places.ranked(
                 question,
                 Tasks.find(question, isAdmin(request)),
-                Stream.of(
-                                Places.nodes(view),
-                                Places.people(People.of(view, Instant.now()).people()),
-                                Places.runs(console.get(JobTracker.class).runs().stream()
-                                        .map(JobStatus::job)),
-                                Places.pages(console.get(Menu.class), isAdmin(request)))
-                        .map(group -> Place.find(group, question, MOST))
-                        .toList()));
+                List.of(
+                        Place.find(Places.nodes(view), question, MOST),
+                        Place.find(Places.people(People.of(view, Instant.now()).people()), question, MOST),
+                        Places.jobs(jobs(question, request.getRemoteUser(), view), question, MOST),
+                        Place.find(Places.pages(console.get(Menu.class), isAdmin(request)), question, MOST))));
         new ManualPages(getServletContext())
                 .find(question).stream()
                         .filter(section -> !section.isBackground())

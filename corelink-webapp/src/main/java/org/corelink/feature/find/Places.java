@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.People.Person;
-import org.corelink.job.cluster.Job;
+import org.corelink.job.list.JobEntry;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.ui.context.Menu;
 import org.corelink.ui.page.Labels;
@@ -56,13 +56,20 @@ final class Places {
                         rows("user=" + person.name())));
     }
 
-    static Stream<Place> runs(Stream<Job> runs) {
-        return runs.map(run -> new Place(
-                "Jobs",
-                run.name(),
-                run.user() + ", " + run.gpus().size() + (run.gpus().size() == 1 ? " GPU" : " GPUs"),
-                run.slurmLabel(),
-                run.address()));
+    /** The first jobs that a search has found, and a link to all of them if there are more. */
+    static List<Place> jobs(List<JobEntry> found, String search, int limit) {
+        Stream<Place> first = found.stream()
+                .limit(limit)
+                .map(job -> new Place(
+                        "Jobs",
+                        job.name(),
+                        Stream.of(job.facts().shortId(), job.user(), job.shownState())
+                                .filter(text -> !text.isEmpty())
+                                .collect(Collectors.joining(", ")),
+                        "",
+                        job.link()));
+        Place all = new Place("Jobs", "Show all " + found.size() + " jobs", "", "", "jobs" + rows(search));
+        return (found.size() > limit ? Stream.concat(first, Stream.of(all)) : first).toList();
     }
 
     /**

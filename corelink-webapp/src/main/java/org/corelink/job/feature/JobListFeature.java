@@ -54,7 +54,7 @@ public final class JobListFeature implements Feature {
 
     @Override
     public Map<String, HttpServlet> servlets() {
-        return Map.of("/live/jobs", new CatchUpServlet());
+        return Map.of("/live/jobs", new CatchUpServlet(), "/jobs/*", new JobLinkServlet());
     }
 
     @Override
@@ -73,6 +73,28 @@ public final class JobListFeature implements Feature {
             byte[] update = feed.advance(JobList.of(tracker, JobPeriod.HOUR, view, Instant.now())
                     .with(SlurmLookup.live(console.get(SlurmListing.class), tracker, view), view));
             console.find(JobChannel.class).ifPresent(channel -> channel.sendJobs(update));
+        }
+    }
+
+    /** Redirects {@code /jobs/ws2/17} to that job's page. A job that only Slurm knows has just a row. */
+    @Impure
+    private final class JobLinkServlet extends HttpServlet {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected void doGet(HttpServletRequest request, HttpServletResponse response) throws IOException {
+            String id = Objects.requireNonNullElse(request.getPathInfo(), "/").substring(1);
+            Optional<String> page =
+                    console.get(JobTracker.class).all(JobPeriod.ALL.length(), part -> part.hasId(id)).stream()
+                            .filter(status -> status.job().hasId(id))
+                            .findFirst()
+                            .map(status -> status.job().address())
+                            .or(() -> Optional.of("jobs?q=" + id).filter(_ -> id.matches("slurm/[0-9_]{1,30}")));
+            if (page.isPresent()) {
+                response.sendRedirect(request.getContextPath() + "/" + page.get());
+            } else {
+                response.sendError(HttpServletResponse.SC_NOT_FOUND);
+            }
         }
     }
 
