@@ -213,7 +213,8 @@ function converse(transport) {
         if (silence > OLD_MS) setBadge('lost');
         if (silence > SILENCE_MS) end();
       }, 1_000);
-      catchUp();
+      // The next update of the jobs can be 3 s away.
+      catchUp().then((isCurrent) => isCurrent && !hasEnded && part === 'jobs' && setBadge('live'));
     }, reject);
   });
 }

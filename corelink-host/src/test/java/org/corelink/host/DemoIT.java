@@ -213,7 +213,9 @@ class DemoIT {
             assertThat(browser.texts("tbody tr:has(a[tabindex='0'])")).hasSize(1);
             browser.screenshot("demo-jobs");
 
-            browser.click("tr.sweep .causes");
+            browser.click("tr.sweep .causes a[href$=ValueError]");
+            browser.awaitText("#sweep-search", "sweep:");
+            assertThat(browser.texts("tr.job-failed")).isNotEmpty().allMatch(row -> row.contains("ValueError"));
             browser.click("tr.job-failed .job-link[data-row$='-2']");
             browser.awaitText(".problems", "ValueError (exit code 1)");
             browser.awaitText(
@@ -228,6 +230,11 @@ class DemoIT {
             assertThat(piped("cd /; " + browser.texts("#command-read").getFirst()))
                     .contains("loss is NaN");
 
+            for (String search : List.of("demo/2", "mine+failed", "sweep:demo/20+ValueError")) {
+                browser.open(link.group(1) + "find?q=" + search);
+                assertThat(browser.source()).as(search).contains("demo/2, " + USER + ", failed");
+            }
+
             browser.open(link.group(1) + "jobs?state=queued");
             browser.click("tr:has([data-row$='-20']) .cancel-job");
             browser.awaitText("#cancel-result", "Cancelled lr-3e-4-batch-32 (demo/20).");
@@ -238,7 +245,7 @@ class DemoIT {
             browser.open(link.group(1) + "jobs");
             browser.click("tr.sweep .cancel-job");
             browser.acceptDialog();
-            browser.awaitText("#cancel-result", "queued jobs of " + USER);
+            browser.awaitText("#cancel-result", "queued jobs of " + USER + "'s lr-", "on demo.");
             assertThat(piped("./corelink jobs -q mine queued 2>/dev/null")).isEmpty();
             assertThat(piped("./corelink jobs -q mine running")).isNotEmpty();
         }

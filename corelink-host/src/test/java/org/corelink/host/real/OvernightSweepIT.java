@@ -590,8 +590,8 @@ class OvernightSweepIT {
                 String elsewhere = ws1.runAs("ben", "corelink run -d --node ws2 --name linked sleep 1000");
                 await(() -> assertThat(field(jobs(ws1, elsewhere), "state")).containsExactly("running"));
                 browser.open(ws1, "/jobs?q=linked");
-                browser.awaitText(".j-actions code", "corelink kill " + elsewhere);
-                browser.click(".job-link");
+                browser.click(".j-actions .kill");
+                browser.awaitText("#kill pre", "corelink kill " + elsewhere);
                 browser.awaitText(".kill", "Kill on ws2");
                 browser.screenshot("kill-link");
 

@@ -15,6 +15,7 @@ import org.corelink.cluster.NodeAccess;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.KillCommands;
+import org.corelink.job.cluster.SweepName;
 import org.corelink.job.kill.KillPlan.Obstacle;
 import org.corelink.job.kill.KilledJob.Progress;
 import org.corelink.node.gpu.GpuProcess.Owner;
@@ -71,6 +72,14 @@ public class KillJobForm {
                 && job.parts().stream().noneMatch(console.get(JobKiller.class)::isHere);
     }
 
+    /** Names jobs of a sweep, as in {@code "7 queued jobs of anna's lr-* on ws1"}. */
+    public static String describeQueued(int count, List<Job> jobs) {
+        Job first = jobs.getFirst();
+        return count + (count == 1 ? " queued job of " : " queued jobs of ") + first.user() + "'s "
+                + SweepName.of(jobs.stream().map(Job::name).sorted().toList()) + " on "
+                + first.hosts().getFirst();
+    }
+
     /** What the last Cancel has done, once; empty for nothing. */
     public String takeResult() {
         return Objects.toString(PersonRequest.take(request, RESULT), "");
@@ -79,16 +88,18 @@ public class KillJobForm {
     /** Where the button leads. Only a job's own node can kill it, so that may be the job's page there. */
     public Target target(JobStatus status) {
         Job job = status.job();
-        Target here = new Target(job.address() + "&kill=ask", "");
-        if (!job.jobId().isEmpty() || job.hosts().size() > 1) {
-            return here;
-        }
+        Target page = job.jobId().isEmpty() && job.hosts().size() <= 1 ? ownPage(job) : new Target(job.address(), "");
+        return new Target(page.link + "&kill=ask", page.host);
+    }
+
+    /** The job's page on its own node, or here if that node has none that can be reached. */
+    public Target ownPage(Job job) {
         return console.view()
                 .node(job.parts().getFirst().node())
                 .filter(node -> !node.self())
                 .flatMap(node -> NodeAccess.ownSite(node, NodeNotices.visit(console, request))
-                        .map(site -> new Target(site + here.link, node.name())))
-                .orElse(here);
+                        .map(site -> new Target(site + job.address(), node.name())))
+                .orElse(new Target(job.address(), ""));
     }
 
     /** {@code host} is empty for this node. */

@@ -133,10 +133,7 @@ public final class KillJobServlet extends FormServlet {
                 int cancelled = result.queued().size();
                 boolean isCancelled = cancelled > 0 || isForSweep();
                 if (isCancelled) {
-                    String what = isForSweep()
-                            ? cancelled + (cancelled == 1 ? " queued job" : " queued jobs") + " of " + job.user()
-                                    + " on this node. Running jobs go on"
-                            : job.title();
+                    String what = isForSweep() ? describeQueued(cancelled, jobs) + ". Running jobs go on" : job.title();
                     request.getSession()
                             .setAttribute(
                                     KillJobForm.RESULT,
@@ -163,14 +160,19 @@ public final class KillJobServlet extends FormServlet {
                     .toList();
         }
 
+        private String describeQueued(int count, List<Job> jobs) {
+            return KillJobForm.describeQueued(count, jobs.isEmpty() ? List.of(job) : jobs);
+        }
+
         void askForPassword(Optional<String> problem) {
+            List<Job> queued = isForSweep() ? queuedInSweep() : List.of();
             request.getSession()
                     .setAttribute(
                             KillJobForm.QUESTION,
                             PasswordQuestion.of(
                                     request,
                                     isForSweep()
-                                            ? "cancel the queued jobs of " + job.user()
+                                            ? "cancel " + describeQueued(queued.size(), queued)
                                             : (job.hasStarted() ? "kill " : "cancel ") + job.title(),
                                     problem.orElse(null)));
         }

@@ -35,9 +35,11 @@ import org.corelink.job.cluster.KillCommands;
 import org.corelink.job.cluster.Suspect;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntries;
+import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.list.JobUsage;
+import org.corelink.job.run.JobOutput;
 import org.corelink.node.gpu.GpuMetric;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.text.ShellWord;
@@ -73,6 +75,7 @@ public class JobPage {
     private final boolean hasId;
     private final String reader;
     private final String waiting;
+    private final String output;
     private final Instant now = Instant.now();
     private final JobHistory.Samples samples;
 
@@ -104,16 +107,45 @@ public class JobPage {
                 ? ""
                 : JobList.of(tracker, JobPeriod.HOUR, view, now).entries().stream()
                         .filter(entry -> entry.id().equals(status().job().id()) && entry.queue() != null)
-                        .map(entry -> "Position " + entry.queue().position() + " in the queue. "
-                                + entry.waitText(time -> String.valueOf(zone.localise(Quantity.time(time)))))
+                        .map(entry -> "Position " + entry.queue().position() + " in the queue. " + waitText(entry))
                         .findFirst()
                         .orElse("");
+        output = visibleRecord()
+                .map(job -> console.find(JobOutput.class)
+                        .map(source -> source.of(job))
+                        .filter(text -> !text.isEmpty())
+                        .orElse(Objects.requireNonNull(job.command()).logEnd()))
+                .orElse("");
         Optional<JobStatus> active = Optional.ofNullable(status)
                 .filter(each -> !each.state().isOver() && each.job().hasStarted());
         usage = active.map(each -> JobUsage.of(view, each.job())).orElse(JobUsage.UNKNOWN);
         cells = active.map(each -> new JobEntries(view, now).of(each, null))
                 .map(entry -> JobCells.of(entry, now))
                 .orElse(null);
+    }
+
+    /** The owner's note names what the public reason leaves out, so it takes its place. */
+    private String waitText(JobEntry entry) {
+        return visibleRecord()
+                .map(JobRecord::command)
+                .map(JobRecord.JobCommand::note)
+                .filter(note -> !note.isEmpty())
+                .orElseGet(() -> entry.waitText(time -> String.valueOf(zone.localise(Quantity.time(time)))));
+    }
+
+    /** The record with the job's command, if this node has it and the reader may see it. */
+    private Optional<JobRecord> visibleRecord() {
+        return Stream.ofNullable(status)
+                .flatMap(each -> each.job().parts().stream())
+                .map(JobPart::record)
+                .filter(job -> job.command() != null && maySee(job, reader))
+                .findFirst();
+    }
+
+    /** Whether a user may see a job's command line and output. The admin role isn't enough. */
+    static boolean maySee(JobRecord job, @Nullable String reader) {
+        return "root".equals(reader)
+                || (job.labels().user().equals(reader) && !job.labels().isUserGuessed());
     }
 
     /** Its GPUs, and those that it has lost and that are suspected. */
@@ -179,9 +211,30 @@ public class JobPage {
         return usage;
     }
 
-    /** Null unless the job is running. */
-    public @Nullable JobCells getCells() {
-        return cells;
+    /** What a running job uses, by the keys of the labels. */
+    public List<Map.Entry<String, String>> getResources() {
+        return cells == null
+                ? List.of()
+                : shown(List.of(
+                        Map.entry("util", cells.utilization()),
+                        Map.entry("vram", cells.gpuMemory()),
+                        Map.entry("cpu", usage.cpu().text()),
+                        Map.entry("ram", usage.ram().text()),
+                        Map.entry("cpuWait", usage.cpuWait().text()),
+                        Map.entry("ioWait", usage.ioWait().text()),
+                        Map.entry("io", usage.io().text())));
+    }
+
+    /** An idle GPU is the one zero that's worth showing. */
+    private List<Map.Entry<String, String>> shown(List<Map.Entry<String, String>> figures) {
+        return figures.stream()
+                .filter(figure -> hasValue(figure.getValue()) || figure.equals(Map.entry("util", "0%")))
+                .toList();
+    }
+
+    /** Whether a figure shows more than zero or unknown, after rounding. */
+    public boolean hasValue(String figure) {
+        return figure.chars().anyMatch(digit -> digit >= '1' && digit <= '9');
     }
 
     private JobStatus status() {
@@ -241,7 +294,7 @@ public class JobPage {
         JobSummary summary = status().job().summary();
         return summary.seconds() == 0
                 ? List.of()
-                : List.of(
+                : shown(List.of(
                         Map.entry("util", known(summary.utilizationPercent(), percent -> Math.round(percent) + "%")),
                         Map.entry("vram", known(summary.peakGpuMemoryMiB(), JobUsage::memory)),
                         Map.entry("ram", known(summary.peakRamMiB(), JobUsage::memory)),
@@ -249,7 +302,7 @@ public class JobPage {
                                 "throttled",
                                 known(
                                         summary.throttledSeconds(),
-                                        seconds -> JobCells.duration(Duration.ofSeconds(seconds)))));
+                                        seconds -> JobCells.duration(Duration.ofSeconds(seconds))))));
     }
 
     private static <T> String known(@Nullable T value, Function<T, String> format) {
@@ -258,11 +311,12 @@ public class JobPage {
 
     /** Only on the job's own node, for its owner and root; null otherwise. */
     public JobRecord.@Nullable JobCommand getCommand() {
-        return status().job().parts().stream()
-                .map(part -> part.record().command())
-                .filter(command -> maySee() && command != null)
-                .findFirst()
-                .orElse(null);
+        return visibleRecord().map(JobRecord::command).orElse(null);
+    }
+
+    /** The end of its log, for the same readers; empty otherwise. */
+    public String getOutput() {
+        return output;
     }
 
     /** The sum of its GPUs now; empty if unknown. */
@@ -306,7 +360,7 @@ public class JobPage {
     /** The commands for a detached job that the reader can use, by the keys of their labels. */
     public List<Map.Entry<String, String>> getJobCommands() {
         Job job = status().job();
-        if (!job.isDetached() || !maySee()) {
+        if (!job.isDetached() || !maySee(job.parts().getFirst().record(), reader)) {
             return List.of();
         }
         String id = ShellWord.of(job.shortId());
@@ -314,10 +368,6 @@ public class JobPage {
         return isOwn && job.stored() != null && status().state().isOver()
                 ? List.of(logs, Map.entry("rerun", "corelink rerun " + id))
                 : List.of(logs);
-    }
-
-    private boolean maySee() {
-        return reader.equals("root") || (isOwn && !isUserGuessed());
     }
 
     /** Commands that end it, for its user, while it stands still. */

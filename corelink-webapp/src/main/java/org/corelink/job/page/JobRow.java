@@ -125,7 +125,7 @@ public record JobRow(
     private static String state(JobStatus status) {
         return switch (status.state()) {
             case RUNNING -> status.job().isSuspended() ? "suspended" : "working";
-            case FINISHED -> status.isResultUnknown() ? "resultless" : "ended";
+            case FINISHED -> status.isResultUnknown() ? "resultless" : status.hasFailed() ? "failed" : "ended";
             default -> status.state().key();
         };
     }

@@ -29,6 +29,7 @@ import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.kill.KillJobForm;
+import org.corelink.job.list.JobArguments;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobEntry.Place;
@@ -76,6 +77,7 @@ public class JobsPage {
     private final List<Row> rows;
     private final KillJobForm killing;
     private final Map<String, SweepRow> sweeps;
+    private final Map<String, String> arguments;
     private final @Nullable SweepRow open;
     private final boolean isGrouped;
     private String fault = "";
@@ -97,6 +99,7 @@ public class JobsPage {
                 (period == JobPeriod.HOUR ? recorded : JobList.of(tracker, JobPeriod.HOUR, view, all.time()))
                         .with(SlurmLookup.live(slurm, tracker, view), view));
         sweeps = SweepRow.find(all.entries());
+        arguments = JobArguments.of(all.entries(), job -> JobPage.maySee(job, request.getRemoteUser()));
         open = sweeps.get(parameter("sweep"));
         found = search().filter(entry -> open == null || isIn(open, entry));
         state = Stream.concat(Stream.of(JobTab.values()).map(JobTab::key), Stream.of(FINISHED))
@@ -168,7 +171,7 @@ public class JobsPage {
                 .orElse("");
         FacesContext.getCurrentInstance()
                 .getExternalContext()
-                .redirect(matches.size() == 1 ? matches.getFirst().link() : link(search, "", "", 1));
+                .redirect(matches.size() == 1 ? matches.getFirst().link() : link(search, state, "", 1));
     }
 
     private String link(String search, String state, String sort, int page) {
@@ -192,12 +195,13 @@ public class JobsPage {
      * A row of the table.
      *
      * @param release the reservation that the reader may release; null for none
-     * @param command kills the job, if only a terminal can; otherwise empty
+     * @param command kills a job that only Slurm knows, which has no page; otherwise empty
      * @param sweep null unless the row stands for all jobs of this sweep
      */
     public record Row(
             JobEntry entry,
             JobCells cells,
+            String arguments,
             String detail,
             String styleClass,
             String placeLink,
@@ -212,11 +216,18 @@ public class JobsPage {
      * @param here those on this node
      * @param command for those on other nodes; empty if there are none
      */
-    public record ShownSweep(SweepRow row, List<JobStatus> here, String command) {}
+    public record ShownSweep(SweepRow row, String link, List<JobStatus> here, String command) {
+        public String describeHere() {
+            return KillJobForm.describeQueued(
+                    here.size(), here.stream().map(JobStatus::job).toList());
+        }
+    }
 
     private ShownSweep shown(SweepRow sweep) {
         return new ShownSweep(
                 sweep,
+                "jobs?sweep=" + URLEncoder.encode(sweep.id(), StandardCharsets.UTF_8)
+                        + (period == JobPeriod.DAY ? "" : "&period=" + period.key()),
                 sweep.queued().stream().filter(killing::canCancel).toList(),
                 SweepRow.killCommand(
                         sweep.queued().stream().filter(killing::needsCommand).toList()));
@@ -243,14 +254,14 @@ public class JobsPage {
         return new Row(
                 entry,
                 JobCells.of(entry, all.time()),
+                arguments.getOrDefault(entry.id(), ""),
                 isPlainSuccess ? entry.times(clock) : entry.describe(clock),
                 "job-"
                         + sweep.map(each -> each.state() + " sweep")
-                                .orElse((entry.facts().isResultUnknown()
-                                                        || entry.facts().isSuspended()
-                                                ? State.STOPPED
-                                                : entry.state())
-                                        .key())
+                                .orElse(
+                                        entry.queue() == null
+                                                ? entry.shownState()
+                                                : entry.state().key())
                         + (isOwn ? " mine" : ""),
                 entry.places().size() == 1 && !entry.places().getFirst().node().equals(JobPart.SLURM)
                         ? NodePage.address(entry.places().getFirst().node())
@@ -258,7 +269,7 @@ public class JobsPage {
                 entry.places().stream().map(Place::host).collect(Collectors.joining(", ")),
                 mayRelease ? entry.places().getFirst() : null,
                 SweepRow.killCommand(Stream.ofNullable(entry.status())
-                        .filter(killing::needsCommand)
+                        .filter(status -> killing.needsCommand(status) && !killing.isOffered(status))
                         .toList()),
                 sweep.map(this::shown).orElse(null));
     }

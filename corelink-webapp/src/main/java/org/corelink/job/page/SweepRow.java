@@ -1,9 +1,6 @@
 package org.corelink.job.page;
 
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +15,7 @@ import org.corelink.job.JobFindings;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobState;
 import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.SweepName;
 import org.corelink.job.list.JobEntry;
 import org.corelink.shared.text.ShellWord;
 
@@ -71,27 +69,13 @@ public record SweepRow(List<JobEntry> jobs) {
         return jobs.getFirst().id();
     }
 
-    public String link() {
-        return "jobs?sweep=" + URLEncoder.encode(id(), StandardCharsets.UTF_8);
-    }
-
-    /** The beginning that the names share, as in {@code lr-*}. Jobs whose names start otherwise than the first one's are only counted. */
     public String name() {
-        String first = jobs.getFirst().name();
-        List<String> alike = jobs.stream()
-                .map(JobEntry::name)
-                .filter(name -> name.equals(first) || sharedStart(first, name).length() > 1)
-                .toList();
-        String name = alike.stream().allMatch(first::equals)
-                ? first
-                : alike.stream().reduce(SweepRow::sharedStart).orElseThrow() + "*";
-        return alike.size() == jobs.size() ? name : name + " and " + (jobs.size() - alike.size()) + " more";
+        return SweepName.of(jobs.stream().map(JobEntry::name).toList());
     }
 
-    private static String sharedStart(String one, String other) {
-        int[] points = one.codePoints().toArray();
-        int length = Arrays.mismatch(points, other.codePoints().toArray());
-        return length < 0 ? one : new String(points, 0, length);
+    /** Selects its jobs, on the Jobs tab and in commands. */
+    public String search() {
+        return "sweep:" + first(jobs.getFirst()).labels().sweep();
     }
 
     /** The key of the state that matters most. */
@@ -126,9 +110,24 @@ public record SweepRow(List<JobEntry> jobs) {
                 .collect(Collectors.joining(" · "));
     }
 
-    /** {@code "7 out of GPU memory, 2 exit code 1"}; empty without failures. */
-    public String causes() {
-        return JobFindings.countCauses(statuses().filter(JobStatus::hasFailed).map(SweepRow::cause));
+    /** Why some of its jobs failed, such as {@code "out of GPU memory"}. */
+    public record Cause(String text, long count) {
+        /** Selects these jobs. It needs no escapes in a URL or a shell. */
+        public String search() {
+            return "cause:" + text.replaceAll("\\W++", " ").strip().replace(' ', '-');
+        }
+    }
+
+    /** The causes of its failures, the most frequent first. */
+    public List<Cause> causes() {
+        return statuses()
+                .filter(JobStatus::hasFailed)
+                .collect(Collectors.groupingBy(SweepRow::cause, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(cause -> new Cause(cause.getKey(), cause.getValue()))
+                .sorted(Comparator.comparingLong(Cause::count).reversed().thenComparing(Cause::text))
+                .toList();
     }
 
     /** Why its jobs are queued; empty if they only wait for other jobs. */

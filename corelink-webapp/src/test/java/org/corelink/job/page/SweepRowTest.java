@@ -22,6 +22,7 @@ import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.node.usage.ExitReason;
@@ -59,13 +60,17 @@ class SweepRowTest {
     }
 
     private List<SweepRow> sweeps() {
+        return SweepRow.find(search("")).values().stream().distinct().toList();
+    }
+
+    private List<JobEntry> search(String text) {
         JobTracker tracker = new JobTracker();
         ClusterView view = Views.view(1, Views.node("ws1", 50));
         tracker.replicas().useOwn(NODE, "ws1", records);
         var _ = tracker.look(view, new Moment(NOW, 0));
-        return SweepRow.find(JobList.of(tracker, JobPeriod.HOUR, view, NOW).entries()).values().stream()
-                .distinct()
-                .toList();
+        return JobList.of(tracker, JobPeriod.HOUR, view, NOW)
+                .search(text, null, view)
+                .entries();
     }
 
     @Test
@@ -87,7 +92,12 @@ class SweepRowTest {
         assertThat(sweep.name()).isEqualTo("lr-*");
         assertThat(sweep.state()).isEqualTo("queued");
         assertThat(sweep.counts()).isEqualTo("1 succeeded · 4 failed · 1 stopped · 1 ended · 1 queued");
-        assertThat(sweep.causes()).isEqualTo("2 out of GPU memory, 1 exit code 2, 1 train.py exited with 3");
+        assertThat(sweep.causes())
+                .map(cause -> cause.count() + " " + cause.text())
+                .containsExactly("2 out of GPU memory", "1 exit code 2", "1 train.py exited with 3");
+        assertThat(sweep.causes())
+                .allSatisfy(cause -> assertThat(search(sweep.search() + " " + cause.search()))
+                        .hasSize((int) cause.count()));
         assertThat(SweepRow.killCommand(sweep.queued())).isEqualTo("corelink kill ws1/1");
     }
 
