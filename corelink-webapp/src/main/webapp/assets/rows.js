@@ -58,6 +58,7 @@ function showCells(row, cells) {
     const place = row.cells.get(column);
     if (place) showCell(place, partsOf(cell));
   }
+  if (cells.trouble && row.cells.get('trouble')?.text) row.element.closest('.no-alerts')?.classList.remove('no-alerts');
   if (cells.level !== undefined) showLevel(row, cells.level);
 }
 

@@ -183,6 +183,11 @@ public record GpuSheet(
                 .orElse("");
     }
 
+    /** Whether a job with a page uses it. */
+    public boolean hasJob() {
+        return !free && processes.stream().anyMatch(process -> process.isOwned() && process.isJob());
+    }
+
     /** Users and their programs. */
     public String users() {
         if (!free && processes.isEmpty() && !reason.isEmpty()) {

@@ -268,8 +268,7 @@ class StartPageIT {
         eventually(() -> assertThat(browser.texts(".nodes [data-cell=node]"))
                 .containsExactlyInAnyOrder("sim-002", "sim-010", "sim-018"));
         browser.open("nodes/sim-002");
-        eventually(() ->
-                assertThat(browser.texts("#reservations p")).contains("2 in the queue (corelink run): deniz, grace"));
+        eventually(() -> assertThat(browser.texts("#queue p")).contains("2 in the queue (corelink run): deniz, grace"));
     }
 
     @Test
