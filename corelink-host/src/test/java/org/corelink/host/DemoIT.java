@@ -164,7 +164,8 @@ class DemoIT {
             shown.append(typeAndWait(line.substring("    $ ".length())));
         }
         assertThat(shown)
-                .contains("Pretend GPU", "demo/21", "demo/23", "(out of GPU", "ValueError: loss is NaN", "demo/24");
+                .contains(
+                        "Pretend GPU", "demo/21", "demo/23", "out of GPU memory", "ValueError: loss is NaN", "demo/24");
         assertThat(suggestions(welcome)).hasSize(3).noneMatch(line -> line.contains("--port"));
         for (String line : suggestions(welcome)) {
             assertThat(typeAndWait(line)).isNotBlank();

@@ -53,7 +53,7 @@ class PagesIT extends SharedConsole {
             new Page("sites-none", "sites.xhtml", ".how"),
             new Page("alerts", "alerts.xhtml", "#active"),
             new Page("alerts-admin", "alerts?edit", "#no-channel"),
-            new Page("notifications", "notifications#rules", "[open] > .rules li"),
+            new Page("notifications", "notifications", ".rules li"),
             new Page("notifications-admin", "notifications?edit", "#edit"),
             new Page("events", "events.xhtml", "#connection[data-state=live]"),
             new Page("incidents", "incidents", "#connection[data-state=live]"),
@@ -119,6 +119,7 @@ class PagesIT extends SharedConsole {
     private static void show(TestBrowser browser, Page page) {
         browser.open(browser.withIds(page.path()));
         browser.await(page + " to be complete", () -> browser.is(page.ready()));
+        browser.run("document.querySelectorAll('#rule-settings, .status details').forEach(each => each.open = true)");
     }
 
     private static List<String> complaints(TestBrowser browser) {

@@ -129,6 +129,17 @@ class StartPageIT {
     }
 
     @Test
+    void alertColumnIsOnlyShownWithAnAlert() {
+        eventually(() -> assertThat(browser.find(".nodes > thead .c-trouble").isDisplayed())
+                .isTrue());
+        eventually(() -> {
+            browser.open("?view=nodes&q=sim-001");
+            assertThat(browser.texts(".nodes > tbody > tr > .c-trouble span")).containsExactly("");
+            assertThat(browser.find(".nodes > thead .c-trouble").isDisplayed()).isFalse();
+        });
+    }
+
+    @Test
     void userOfAGpuIsFoundByOpeningItsNode() {
         click(".nodes > tbody > tr", "sim-007");
         browser.await("its GPUs", () -> browser.all(".opened tbody tr").size() == 8);
