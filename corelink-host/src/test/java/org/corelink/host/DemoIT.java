@@ -31,6 +31,7 @@ class DemoIT {
     private static final Pattern LINK = Pattern.compile("(https://localhost:([0-9]+)/)login#[0-9a-f]+");
     private static final String USER = AdministratorAccount.NAME;
     private static final String SERVE = "./corelink serve --port 0 --interface lo --hostname real";
+    private static final String DEMO_SWEEP = "tr.sweep:has([data-row$='-1'])";
     private static final int CTRL_C = 3;
 
     @TempDir
@@ -203,9 +204,12 @@ class DemoIT {
             browser.click("#use-link button");
             browser.awaitText("#strip", "running", "queued", "failed");
             browser.click(".job-counts");
-            browser.awaitText("tr.sweep", "lr-*", "succeeded", "ValueError", "out of GPU memory");
+            browser.awaitText(DEMO_SWEEP, "lr-*", "succeeded", "ValueError", "out of GPU memory");
             browser.awaitText("tr.job-stalled", "pretrain.py", "sim-00");
-            assertThat(browser.texts("tr.sweep")).hasSize(1);
+            assertThat(browser.texts("tr.sweep"))
+                    .filteredOn(row -> row.contains("20 jobs"))
+                    .hasSize(1);
+            browser.awaitText("tr.sweep:has([data-row$='-21'])", "3 jobs");
             List<Integer> counts =
                     browser.texts("#tabs small").stream().map(Integer::valueOf).toList();
             assertThat(counts.stream().skip(1).mapToInt(Integer::intValue).sum())
@@ -214,7 +218,7 @@ class DemoIT {
             assertThat(browser.texts("tbody tr:has(a[tabindex='0'])")).hasSize(1);
             browser.screenshot("demo-jobs");
 
-            browser.click("tr.sweep .causes a[href$=ValueError]");
+            browser.click(DEMO_SWEEP + " .causes a[href$=ValueError]");
             browser.awaitText("#sweep-search", "sweep:");
             assertThat(browser.texts("tr.job-failed")).isNotEmpty().allMatch(row -> row.contains("ValueError"));
             browser.click("tr.job-failed .job-link[data-row$='-2']");
@@ -231,7 +235,7 @@ class DemoIT {
             assertThat(piped("cd /; " + browser.texts("#command-read").getFirst()))
                     .contains("loss is NaN");
 
-            for (String search : List.of("demo/2", "mine+failed", "sweep:demo/20+ValueError")) {
+            for (String search : List.of("demo/2", "failed+batch-64", "sweep:demo/20+ValueError")) {
                 browser.open(link.group(1) + "find?q=" + search);
                 assertThat(browser.source()).as(search).contains("demo/2, " + USER + ", failed");
             }
@@ -244,10 +248,14 @@ class DemoIT {
                     .asString()
                     .startsWith("Queued");
             browser.open(link.group(1) + "jobs");
-            browser.click("tr.sweep .cancel-job");
+            browser.click(DEMO_SWEEP + " .cancel-job");
             browser.acceptDialog();
             browser.awaitText("#cancel-result", "queued jobs of " + USER + "'s lr-", "on demo.");
-            assertThat(piped("./corelink jobs -q mine queued 2>/dev/null")).isEmpty();
+            assertThat(piped("./corelink jobs -q sweep:demo/20 queued 2>/dev/null"))
+                    .isEmpty();
+            assertThat(piped("./corelink jobs -q mine stopped").lines())
+                    .contains("demo/19")
+                    .doesNotContain("demo/24", "demo/25");
             assertThat(piped("./corelink jobs -q mine running")).isNotEmpty();
         }
     }
