@@ -31,6 +31,7 @@ class DemoIT {
     private static final Pattern LINK = Pattern.compile("(https://localhost:([0-9]+)/)login#[0-9a-f]+");
     private static final String USER = AdministratorAccount.NAME;
     private static final String SERVE = "./corelink serve --port 0 --interface lo --hostname real";
+    private static final String DEMO_SWEEP = "tr.sweep:has([data-row$='-1'])";
     private static final int CTRL_C = 3;
 
     @TempDir
@@ -164,7 +165,8 @@ class DemoIT {
             shown.append(typeAndWait(line.substring("    $ ".length())));
         }
         assertThat(shown)
-                .contains("Pretend GPU", "demo/21", "demo/23", "(out of GPU", "ValueError: loss is NaN", "demo/24");
+                .contains(
+                        "Pretend GPU", "demo/21", "demo/23", "out of GPU memory", "ValueError: loss is NaN", "demo/24");
         assertThat(suggestions(welcome)).hasSize(3).noneMatch(line -> line.contains("--port"));
         for (String line : suggestions(welcome)) {
             assertThat(typeAndWait(line)).isNotBlank();
@@ -202,9 +204,12 @@ class DemoIT {
             browser.click("#use-link button");
             browser.awaitText("#strip", "running", "queued", "failed");
             browser.click(".job-counts");
-            browser.awaitText("tr.sweep", "lr-*", "succeeded", "ValueError", "out of GPU memory");
+            browser.awaitText(DEMO_SWEEP, "lr-*", "succeeded", "ValueError", "out of GPU memory");
             browser.awaitText("tr.job-stalled", "pretrain.py", "sim-00");
-            assertThat(browser.texts("tr.sweep")).hasSize(1);
+            assertThat(browser.texts("tr.sweep"))
+                    .filteredOn(row -> row.contains("20 jobs"))
+                    .hasSize(1);
+            browser.awaitText("tr.sweep:has([data-row$='-21'])", "3 jobs");
             List<Integer> counts =
                     browser.texts("#tabs small").stream().map(Integer::valueOf).toList();
             assertThat(counts.stream().skip(1).mapToInt(Integer::intValue).sum())
@@ -213,7 +218,9 @@ class DemoIT {
             assertThat(browser.texts("tbody tr:has(a[tabindex='0'])")).hasSize(1);
             browser.screenshot("demo-jobs");
 
-            browser.click("tr.sweep .causes");
+            browser.click(DEMO_SWEEP + " .causes a[href$=ValueError]");
+            browser.awaitText("#sweep-search", "sweep:");
+            assertThat(browser.texts("tr.job-failed")).isNotEmpty().allMatch(row -> row.contains("ValueError"));
             browser.click("tr.job-failed .job-link[data-row$='-2']");
             browser.awaitText(".problems", "ValueError (exit code 1)");
             browser.awaitText(
@@ -228,6 +235,11 @@ class DemoIT {
             assertThat(piped("cd /; " + browser.texts("#command-read").getFirst()))
                     .contains("loss is NaN");
 
+            for (String search : List.of("demo/2", "failed+batch-64", "sweep:demo/20+ValueError")) {
+                browser.open(link.group(1) + "find?q=" + search);
+                assertThat(browser.source()).as(search).contains("demo/2, " + USER + ", failed");
+            }
+
             browser.open(link.group(1) + "jobs?state=queued");
             browser.click("tr:has([data-row$='-20']) .cancel-job");
             browser.awaitText("#cancel-result", "Cancelled lr-3e-4-batch-32 (demo/20).");
@@ -236,10 +248,14 @@ class DemoIT {
                     .asString()
                     .startsWith("Queued");
             browser.open(link.group(1) + "jobs");
-            browser.click("tr.sweep .cancel-job");
+            browser.click(DEMO_SWEEP + " .cancel-job");
             browser.acceptDialog();
-            browser.awaitText("#cancel-result", "queued jobs of " + USER);
-            assertThat(piped("./corelink jobs -q mine queued 2>/dev/null")).isEmpty();
+            browser.awaitText("#cancel-result", "queued jobs of " + USER + "'s lr-", "on demo.");
+            assertThat(piped("./corelink jobs -q sweep:demo/20 queued 2>/dev/null"))
+                    .isEmpty();
+            assertThat(piped("./corelink jobs -q mine stopped").lines())
+                    .contains("demo/19")
+                    .doesNotContain("demo/24", "demo/25");
             assertThat(piped("./corelink jobs -q mine running")).isNotEmpty();
         }
     }

@@ -119,6 +119,7 @@ class PagesIT extends SharedConsole {
     private static void show(TestBrowser browser, Page page) {
         browser.open(browser.withIds(page.path()));
         browser.await(page + " to be complete", () -> browser.is(page.ready()));
+        browser.run("document.querySelectorAll('#rule-settings, .status details').forEach(each => each.open = true)");
     }
 
     private static List<String> complaints(TestBrowser browser) {
