@@ -113,7 +113,13 @@ public final class KillJobServlet extends FormServlet {
                 return;
             }
             List<RunningProcess> signaled = killer.signal(job, plan, isForced, requester());
-            new KilledJob(job.id(), signaled, processes.size() - signaled.size(), isForced, System.nanoTime())
+            new KilledJob(
+                            job.id(),
+                            signaled,
+                            processes.size() - signaled.size(),
+                            plan.describeSpared(),
+                            isForced,
+                            System.nanoTime())
                     .storeIn(request.getSession());
         }
 

@@ -12,11 +12,13 @@ import org.corelink.shared.Impure;
  *
  * @param signaled the processes that got the signal
  * @param failed how many couldn't be signaled
+ * @param remains what the user had no right to signal, and how to stop it; may be empty
  * @param isForced whether the signal was SIGKILL instead of SIGTERM
  * @param sentNanos monotonic time of the request
  */
 @Impure
-public record KilledJob(String id, List<RunningProcess> signaled, int failed, boolean isForced, long sentNanos) {
+public record KilledJob(
+        String id, List<RunningProcess> signaled, int failed, String remains, boolean isForced, long sentNanos) {
     /** A job has this long to exit before SIGKILL is allowed. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
@@ -43,14 +45,21 @@ public record KilledJob(String id, List<RunningProcess> signaled, int failed, bo
      *
      * @param message key of the text, whose parameters are the other fields
      */
-    public record Progress(String message, String signal, int signaled, int running, int failed, boolean offersForce) {}
+    public record Progress(
+            String message,
+            String signal,
+            int signaled,
+            int running,
+            int failed,
+            boolean offersForce,
+            String remains) {}
 
     Progress progress(long nowNanos) {
         int running = survivors().size();
         boolean offersForce = running > 0 && mayForce(nowNanos);
         String pending = offersForce ? "kill.stays" : running > 0 ? "kill.sent" : "kill.done";
         return new Progress(
-                failed > 0 ? "kill.failed" : pending, signal(), signaled.size(), running, failed, offersForce);
+                failed > 0 ? "kill.failed" : pending, signal(), signaled.size(), running, failed, offersForce, remains);
     }
 
     private String signal() {

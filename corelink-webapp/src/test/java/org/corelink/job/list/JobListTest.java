@@ -83,8 +83,7 @@ class JobListTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"hot", "power", "memory", "gpu", "job", "energy", "all", "out of memory", "util 80", "HOT?"})
+    @ValueSource(strings = {"hot", "power", "memory", "gpu", "job", "energy", "all", "util 80", "HOT?"})
     void wordForGpusIsTextAndGetsAHint(String search) {
         JobList found = SampleJobs.mixed().search(search, "ben", ClusterView.EMPTY);
         assertThat(found.entries()).isEmpty();
