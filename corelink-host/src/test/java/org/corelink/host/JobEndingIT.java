@@ -125,4 +125,88 @@ class JobEndingIT extends SharedQueueHost {
         assertThat(node.as(ANNA, "corelink wait " + id)).endsWith("finished: exit code 0\n0");
         assertThat(node.as("0", "corelink jobs agent")).contains("its log ends with an error (KeyError)");
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void timeLimitLetsATrainingSaveWithAndWithoutTheServer(boolean hasServer) throws Exception {
+        String id = node.submit(
+                ANNA,
+                "--time 20s --search gpu=0 --output limit" + hasServer
+                        + " bash -c 'timeout 1h perl train.pl | tee out; echo next'");
+        node.host.setProcess(awaitPid(), 0);
+        assertThat(node.as("0", "corelink jobs " + id)).contains("Time left: under a minute.");
+        if (!hasServer) {
+            node.host.killConsole();
+        }
+        try {
+            assertThat(node.as(
+                            ANNA,
+                            "timeout 60 sh -c 'until grep -q saved $0; do sleep 0.5; done; cat $0' limit" + hasServer))
+                    .contains("reached its time limit")
+                    .endsWith("\nsaved\n0");
+        } finally {
+            if (!hasServer) {
+                node.host.startConsole();
+            }
+        }
+
+        eventually(() -> assertThat(node.field(id, "state") + " " + node.field(id, "resultCause"))
+                .isEqualTo("stopped time-limit"));
+        assertThat(node.as("0", "corelink jobs failed")).contains("corelink jobs cause:time-limit");
+        assertThat(node.as("0", "corelink jobs -q cause:time-limit").lines()).contains(id);
+    }
+
+    @Test
+    void timeLimitWorksInTheForegroundAndBackgroundAndSparesAShortJob() throws Exception {
+        assertThat(node.as(ANNA, "corelink run --time 1s sleep 100; echo code $?"))
+                .contains("time limit", "code 143");
+        assertThat(node.as(ANNA, "corelink wait $(corelink run -d --time 1s setsid -f sleep 100)"))
+                .contains("stopped: reached its time limit");
+        assertThat(node.as(ANNA, "corelink run --time 1h perl -e 'print wait' 2>/dev/null | cat"))
+                .isEqualTo("-1\n0");
+        assertThat(node.as(ANNA, "corelink kill --json $(corelink run -d --time 1h sleep 100)"))
+                .doesNotContain("time-limit");
+        eventually(
+                () -> assertThat(node.as(ANNA, "pgrep -u $UID corelink-limit")).isEqualTo("\n1"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        run --time 1:30 true       | several ways
+        run -d --time= true        | needs a value
+        run --share 2 true         | needs -d
+        run -d -n 2 --share 2 true | one GPU
+        rerun 1 --env A            | NAME=value
+        rerun failed --time 90     | several ways
+        """)
+    void invalidOptionsAreRefused(String arguments, String cause) throws Exception {
+        assertThat(node.as(ANNA, "corelink " + arguments)).contains(cause).endsWith("\n2");
+    }
+
+    @Test
+    void rerunWithAChangeLeavesTheOriginalAsItWas() throws Exception {
+        String id = node.submit(
+                ANNA,
+                "--name changed --search gpu=1 A=1 perl -le 'print join q(|), @ENV{A, B, CUDA_VISIBLE_DEVICES}, @ARGV'"
+                        + " x");
+        String rerun =
+                "corelink wait " + id + " >/dev/null; corelink logs -f $(corelink rerun %s 2>/dev/null) 2>/dev/null";
+
+        assertThat(node.as(
+                        ANNA,
+                        "corelink wait " + id
+                                + "; echo n | script -qec 'corelink rerun changed --share 2 --args -b 8' /dev/null"))
+                .contains("Rerun this job with --share 2 --args -b 8?");
+        assertThat(node.as(
+                        ANNA,
+                        rerun.formatted(id + " -n 2 --search '' --env A=2 --env 'B=$x y' --args --port 1 '' --yes")))
+                .isEqualTo("2|$x y|0,1|x|--port|1||--yes\n0");
+        assertThat(node.as(ANNA, rerun.formatted(id))).isEqualTo("1||1|x\n0");
+        assertThat(node.as(ANNA, "corelink rerun --yes changed -n 2"))
+                .contains("None of your jobs", "--gpus 2")
+                .endsWith("\n1");
+        assertThat(node.as(ANNA, "id=$(corelink run -d sh -c false); corelink wait $id; corelink rerun $id --args x"))
+                .contains("would ignore further arguments")
+                .endsWith("\n2");
+    }
 }

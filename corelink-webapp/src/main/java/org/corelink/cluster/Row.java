@@ -197,6 +197,11 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** The same with their IDs. */
     public List<String> jobTitles() {
+        List<JobTitle> sharing = titles().filter(JobTitle::isShared).toList();
+        if (sharing.size() > 1) {
+            return List.of(titles().count() + " jobs: "
+                    + titles().map(JobTitle::text).sorted().collect(Collectors.joining(", ")));
+        }
         NodeState state = node.state();
         return isStarting()
                 ? titles().map(JobTitle::text).toList()

@@ -25,7 +25,8 @@ public record JobLabels(
         @Nullable Long group,
         int requestedGpus,
         String formerId,
-        @Nullable Stored stored) {
+        @Nullable Stored stored,
+        JobOptions options) {
     public static final int MAX_NAME = 40;
 
     private static final int MAX_TEXT = 128;
@@ -79,7 +80,8 @@ public record JobLabels(
     }
 
     public static JobLabels of(Starter starter, String user, String name, String slurmJob, int requestedGpus) {
-        return new JobLabels(starter, user, false, name, name, slurmJob, null, requestedGpus, "", null);
+        return new JobLabels(
+                starter, user, false, name, name, slurmJob, null, requestedGpus, "", null, JobOptions.NONE);
     }
 
     /** Empty for none. Only one user's jobs with this ID belong together. */
@@ -98,12 +100,23 @@ public record JobLabels(
     }
 
     public JobLabels withUser(String other, boolean isGuess) {
-        return new JobLabels(starter, other, isGuess, name, program, slurmJob, group, requestedGpus, formerId, stored);
+        return new JobLabels(
+                starter, other, isGuess, name, program, slurmJob, group, requestedGpus, formerId, stored, options);
     }
 
     public JobLabels withName(String other) {
         return new JobLabels(
-                starter, user, isUserGuessed, other, program, slurmJob, group, requestedGpus, formerId, stored);
+                starter,
+                user,
+                isUserGuessed,
+                other,
+                program,
+                slurmJob,
+                group,
+                requestedGpus,
+                formerId,
+                stored,
+                options);
     }
 
     /** The first group stays, because a restart of the workers can change it. */
@@ -118,15 +131,22 @@ public record JobLabels(
                 group == null ? otherGroup : group,
                 requestedGpus,
                 formerId,
-                stored);
+                stored,
+                options);
     }
 
     public JobLabels withSlurmJob(String id) {
-        return new JobLabels(starter, user, isUserGuessed, name, program, id, group, requestedGpus, formerId, stored);
+        return new JobLabels(
+                starter, user, isUserGuessed, name, program, id, group, requestedGpus, formerId, stored, options);
+    }
+
+    public JobLabels with(JobOptions other) {
+        return new JobLabels(
+                starter, user, isUserGuessed, name, program, slurmJob, group, requestedGpus, formerId, stored, other);
     }
 
     public JobLabels with(Stored other) {
         return new JobLabels(
-                starter, user, isUserGuessed, name, program, slurmJob, group, requestedGpus, formerId, other);
+                starter, user, isUserGuessed, name, program, slurmJob, group, requestedGpus, formerId, other, options);
     }
 }

@@ -208,6 +208,14 @@ public record JobRecord(
         return Optional.ofNullable(findings.failure()).filter(_ -> result != null && result.state() == JobState.FAILED);
     }
 
+    /** What to try if it has run out of memory on a shared GPU. */
+    public Optional<String> shareAdvice() {
+        return Optional.ofNullable(findings.failure())
+                .filter(cause -> labels.options().isShared() && cause.kind() == FailureCause.Kind.GPU_OUT_OF_MEMORY)
+                .map(_ -> "It shared its GPU, so try a rerun with --share "
+                        + labels.options().share() / 2 + ".");
+    }
+
     /** The GPU program that crashed, if the job has exited with 0 all the same. */
     public Optional<JobFindings.Crash> hiddenCrash() {
         return Optional.ofNullable(findings.crash())

@@ -1,5 +1,6 @@
 package org.corelink.job;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +42,10 @@ public final class JobRecordJson {
                 .number("group", labels.group())
                 .number("requested", labels.requestedGpus())
                 .text("formerId", labels.formerId())
+                .number("timeLimit", labels.options().limitSeconds())
+                .number(
+                        "share",
+                        labels.options().isShared() ? (Integer) labels.options().share() : null)
                 .number("submitted", millis(job.submitted()))
                 .number("start", millis(job.start()))
                 .objects("gpus", job.gpus(), JobRecordJson::write);
@@ -207,7 +212,12 @@ public final class JobRecordJson {
                 json.number("group").orElse(null),
                 (int) within(json.number("requested").orElse(0L), 0, MAX_GPU),
                 json.text("formerId").orElse(""),
-                stored(json.object("stored")));
+                stored(json.object("stored")),
+                JobOptions.of(
+                        json.number("timeLimit")
+                                .map(seconds -> Duration.ofSeconds(within(seconds, 1, JobOptions.MAX_TIME.toSeconds())))
+                                .orElse(null),
+                        (int) within(json.number("share").orElse(1L), 1, MAX_GPU)));
         return new JobRecord(
                 within(json.requiredNumber("number"), 0, Long.MAX_VALUE),
                 labels,

@@ -105,6 +105,11 @@ public record JobResult(
                 || (exit instanceof ExitReason.KernelError(String message) && KernelLog.isOomKill(message));
     }
 
+    /** Whether a time limit or preemption has stopped it, which its user didn't watch. */
+    public boolean isCutShort() {
+        return cause == Cause.TIME_LIMIT || cause == Cause.PREEMPTED;
+    }
+
     public boolean isKnown() {
         return source != Source.NONE;
     }

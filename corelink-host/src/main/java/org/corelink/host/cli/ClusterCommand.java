@@ -58,7 +58,7 @@ class ClusterCommand extends HostCommand {
                             switch (option.arity()) {
                                 case NONE -> boolean.class;
                                 case ONE -> String.class;
-                                case WORDS -> List.class;
+                                case WORDS, REPEATED, REST -> List.class;
                             })
                     .paramLabel(option.label())
                     .description(option.description())

@@ -82,9 +82,8 @@ final class Habits {
     private static Optional<String> ofRunOption(String option) {
         return Optional.ofNullable(
                 switch (option) {
-                    case "-t", "--time", "--timeout" ->
-                        "For a time limit, start your command with timeout, as in: corelink run -- timeout 2h python"
-                                + " train.py";
+                    case "-t", "--timeout", "--time-limit" ->
+                        "For a time limit, use --time, as in: corelink run --time 2h -- python train.py";
                     case "-e", "--env", "--error" ->
                         "To set a variable, put NAME=value in front of the command. Errors go to the same log as the"
                                 + " output.";

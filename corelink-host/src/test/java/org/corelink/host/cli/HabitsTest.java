@@ -31,7 +31,7 @@ class HabitsTest {
         "STOP, 2, corelink kill 2",
         "RESTART, ws2/1, corelink rerun ws2/1",
         "STATUS, 1, corelink jobs 1",
-        "RUN, --time=2:00:00, timeout",
+        "RUN, --timeout=2:00:00, --time 2h",
         "RUN, -e, NAME=value",
         "JOBS, --me, mine"
     })

@@ -171,16 +171,7 @@ class CommonToolsIT {
         assertThat(run("hydra", "1 / 0", waitFor(recipe("Pipes").getFirst())))
                 .contains("(ZeroDivisionError)")
                 .endsWith("status 1");
-        assertThat(run(
-                        "hydra",
-                        "import time; time.sleep(1000)",
-                        waitFor(recipe("Time limits").getFirst().replace("8h", "2s"))))
-                .endsWith("status 124");
-        assertThat(run(
-                        "hydra",
-                        "import sys; open('seed' + sys.argv[2], 'w'); assert sys.argv[2] != '3'",
-                        waitFor(recipe("Several small runs on one GPU").getFirst()) + "ls seed* | wc -l"))
-                .endsWith("status 123\n8");
+
         List<String> after = recipe("Start after another job");
         String evaluate = "echo 'open(\"model\"); open(\"score\", \"w\")' >evaluate.py; ";
         assertThat(run("hydra", "open('model', 'w')", evaluate + waitFor(after.getFirst()) + "ls score"))

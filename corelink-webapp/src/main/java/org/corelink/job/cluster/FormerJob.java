@@ -15,6 +15,7 @@ import org.corelink.cluster.health.DetailJson;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.Exit;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.GpuUse;
 import org.corelink.job.JobRecord.Processes;
@@ -61,7 +62,8 @@ record FormerJob(List<JobPart> parts, ProgressWatch.Saved watch) {
                 json.number("number").orElse(null),
                 0,
                 id,
-                null);
+                null,
+                JobOptions.NONE);
         List<Launcher> launchers = json.list("launchers", JsonObject.class).stream()
                 .filter(each -> each.requiredText("node").equals(node))
                 .map(Launcher::read)

@@ -69,6 +69,7 @@ public record GpuPause(NodeId node, String host, int gpu, String user, String sw
         JobResult result = job.result();
         return !job.labels().sweep().isEmpty()
                 && !job.labels().isHandedToSlurm()
+                && !job.labels().options().isShared()
                 && result != null
                 && result.state() == JobState.FAILED
                 && result.cause() == JobResult.Cause.EXIT

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.corelink.cluster.Quantity;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobSummary;
 import org.corelink.job.WaitReason;
@@ -93,6 +94,17 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
     /** See {@link JobLabels#sweep}. */
     public String sweep() {
         return labels().sweep();
+    }
+
+    public JobOptions options() {
+        return labels().options();
+    }
+
+    /** When its time limit ends it; empty without one, or unless it is running. */
+    public Optional<Instant> deadline() {
+        return Optional.ofNullable(options().timeLimit())
+                .filter(_ -> hasStarted() && !parts.getFirst().record().isOver())
+                .map(start()::plus);
     }
 
     public String user() {

@@ -50,7 +50,7 @@ final class JobGrouping {
         if (labels.isSlurmJob()) {
             return List.of(labels.user(), labels.slurmJob());
         }
-        if (labels.group() != null) {
+        if (labels.group() != null && !labels.options().isShared()) {
             return List.of(labels.user(), labels.group());
         }
         return labels.formerId().isEmpty() ? null : List.of(labels.user(), labels.program(), labels.slurmJob());

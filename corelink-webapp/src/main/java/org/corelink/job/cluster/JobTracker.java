@@ -83,7 +83,8 @@ public final class JobTracker {
                 job.name(),
                 job.shortId(),
                 gpus.stream().map(JobRecord.GpuUse::index).toList(),
-                gpus.stream().flatMap(gpu -> gpu.pids().stream()).toList());
+                gpus.stream().flatMap(gpu -> gpu.pids().stream()).toList(),
+                job.options().isShared());
     }
 
     public JobCounts counts(ClusterView view) {

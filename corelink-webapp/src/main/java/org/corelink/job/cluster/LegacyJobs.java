@@ -19,6 +19,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.Exit;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.GpuUse;
 import org.corelink.job.JobRecord.Processes;
@@ -172,7 +173,8 @@ final class LegacyJobs {
                 owner.run(),
                 0,
                 Long.toUnsignedString(hash.getLeastSignificantBits(), Character.MAX_RADIX),
-                null);
+                null,
+                JobOptions.NONE);
     }
 
     /** A launcher or a process proves it. Without launchers, a job that looks the same does. */

@@ -56,6 +56,7 @@ final class ProgressWatch {
     /** Called every ten seconds. */
     void sample(Job job, Map<NodeId, NodeView> nodes, Moment now) {
         List<JobGpu> seen = job.gpus().stream()
+                .filter(_ -> !job.options().isShared())
                 .filter(gpu -> !gpu.processes().isEmpty() && gpu.utilization() != null)
                 .toList();
         if (!seen.isEmpty()) {

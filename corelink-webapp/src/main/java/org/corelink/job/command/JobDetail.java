@@ -14,6 +14,7 @@ import org.corelink.job.JobSummary;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.list.JobEntry;
+import org.corelink.shared.text.TypedDuration;
 import org.corelink.ui.table.CellText;
 import org.corelink.ui.table.StyledLine;
 import org.corelink.ui.terminal.ClientTerminal;
@@ -70,6 +71,10 @@ final class JobDetail {
                                         status.state().isOver() ? ", ran for " : ", running for ",
                                         entry.runtime(time.now()))
                         : "");
+        Optional.ofNullable(job.options().timeLimit())
+                .ifPresent(limit -> detail.add("Time limit", TypedDuration.text(limit)));
+        detail.add(
+                "Sharing", job.options().isShared() ? "up to " + job.options().share() + " jobs per GPU" : "");
         detail.add("Ended", entry.end() == null ? "" : time.format(entry.end()));
         detail.add(
                 "Diagnosis",
@@ -124,6 +129,7 @@ final class JobDetail {
                 .findFirst()
                 .filter(_ -> status.job().gpuCount() > 1)
                 .map(first -> "First failure: " + first.evidence() + " (" + first.place() + ").")
+                .or(status.job().parts().getFirst().record()::shareAdvice)
                 .orElse("");
     }
 

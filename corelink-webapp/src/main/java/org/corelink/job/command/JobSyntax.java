@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.UnlistedNode;
+import org.corelink.job.reservation.ReservationSyntax;
 import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.CommandArguments;
@@ -84,18 +85,32 @@ public final class JobSyntax {
     public static final CommandSyntax RERUN = new CommandSyntax(
             "rerun",
             "Submit detached jobs again, and print their new IDs",
-            "Each gets the arguments, directory and environment that it had. A queued job is cancelled first. A search"
-                    + " only finds your own jobs, and skips those that are running or have been rerun. Other nodes are"
-                    + " reached over SSH. --json prints a line for each job.",
+            "Each gets the arguments, directory and environment that it had, with your changes. A queued job is"
+                + " cancelled first. A search only finds your own jobs, and skips those that are running or have been"
+                + " rerun. Other nodes are reached over SSH. --json prints a line for each job.",
             new Operands(
                     "ID|SEARCH",
                     true,
                     "Jobs such as 17 and ws2/17, or a search. A search lists its matches and asks first."),
-            List.of(NODE, ALL, YES, JSON, FORWARDED, FOUND),
+            List.of(
+                    NODE,
+                    RerunChange.GPUS,
+                    ReservationSyntax.SEARCH,
+                    ReservationSyntax.TIME,
+                    ReservationSyntax.SHARE,
+                    RerunChange.ENV,
+                    RerunChange.ARGS,
+                    ALL,
+                    YES,
+                    JSON,
+                    FORWARDED,
+                    FOUND,
+                    RerunChange.ARG,
+                    RerunChange.APPLIES),
             List.of(
                     "corelink rerun 17",
                     "corelink rerun failed",
-                    "corelink rerun cause:oom",
+                    "corelink rerun cause:oom --args --batch 16",
                     "corelink rerun queued --node any"));
 
     private JobSyntax() {}
@@ -123,7 +138,8 @@ public final class JobSyntax {
             throw CommandException.usage("With --json, a search needs --yes. Nothing was changed.");
         } else {
             steps.print(JobTable.lines(found, String.join(" ", given.words()), differing, terminal))
-                    .confirm(verb + (count == 1 ? " this job?" : " these " + count + " jobs?"));
+                    .confirm(verb + (count == 1 ? " this job" : " these " + count + " jobs")
+                            + RerunChange.of(given).describe() + "?");
         }
     }
 

@@ -173,6 +173,12 @@ public final class JobTable {
         JobStatus status = entry.status();
         return status != null
                         && (status.hiddenCrash().isPresent()
+                                || status.job()
+                                        .parts()
+                                        .getFirst()
+                                        .record()
+                                        .shareAdvice()
+                                        .isPresent()
                                 || status.loggedError().isPresent()
                                 || !status.conflicts().isEmpty())
                 ? entry.detail()

@@ -29,6 +29,7 @@ import org.corelink.job.list.JobPeriod;
 import org.corelink.job.reservation.NodeNames;
 import org.corelink.job.run.StrandedJobs;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.table.StyledLine;
 import org.corelink.ui.table.TerminalSyntax;
 import org.corelink.ui.table.TextTable;
@@ -71,6 +72,8 @@ public record JobsAction(
             notes.add(JobTable.hints(found));
             notes.addAll(options.omissions(found, ids.isEmpty() ? countOlder(found, search, options) : 0));
             notes.add(advice(found));
+            notes.add(cutShort(options.limit(all), search, "time-limit", "their time limit"));
+            notes.add(cutShort(options.limit(all), search, "preempted", "preemption"));
             notes.add(
                     found.entries().isEmpty()
                             ? jobs.adviceOnNames(List.of(search)).strip()
@@ -81,6 +84,24 @@ public record JobsAction(
         }
         notes.removeIf(String::isEmpty);
         return new LocalReply(0, text(found, all, search, !ids.isEmpty(), options), String.join("\n", notes));
+    }
+
+    /** Such jobs are stopped, but somebody who looks for failures wants to know of them. */
+    private String cutShort(JobList all, String search, String cause, String text) throws CommandException {
+        String other = search.replaceFirst("(?<!\\S)(?<!not )(?:state:)?failed(?!\\S)", "cause:" + cause);
+        Set<JobEntry> listed = Collections.newSetFromMap(new IdentityHashMap<>());
+        JobList stopped = all.filter(entry -> !other.equals(search) && entry.state() == JobEntry.State.STOPPED);
+        if (stopped.entries().isEmpty()) {
+            return "";
+        }
+        listed.addAll(jobs.filter(stopped, search, false).entries());
+        long count = jobs.filter(stopped, other, false).entries().stream()
+                .filter(entry -> !listed.contains(entry))
+                .count();
+        return count == 0
+                ? ""
+                : "Jobs that were stopped by " + text + ": " + count + ". To list them: corelink jobs "
+                        + ShellWord.of(other);
     }
 
     /** How many more matches a terminal would get. */

@@ -176,7 +176,8 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
     private static String ended(String job, JobRecord record, Instant since) {
         JobResult result = Objects.requireNonNull(record.result());
         // Slurm doesn't count a job as cancelled if SIGKILL has ended it first.
-        boolean isKilled = result.cause() == JobResult.Cause.KILLED
+        boolean isKilled = result.cause() == JobResult.Cause.TIME_LIMIT
+                || result.cause() == JobResult.Cause.KILLED
                 || result.cause() == JobResult.Cause.CANCELLED
                 || (record.labels().isSlurmJob() && result.state() == JobState.STOPPED);
         if (result.noticed().isBefore(since) || !isKilled) {

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.job.JobLabels;
@@ -25,21 +27,47 @@ import org.corelink.ui.terminal.LocalReply;
 /** One call of {@code corelink rerun}. The server only names the files, and the command submits them on each job's own node. */
 @Impure
 public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerminal terminal) {
+    /** In a search, {@code -n} has always named a job, as in squeue. */
+    private static final Pattern GPU_COUNT = Pattern.compile("(.*?)(?<!\\S)-n ?([0-9]{1,3})(?!\\S)(.*+)");
+
     public LocalReply run() throws CommandException {
+        RerunChange change = RerunChange.of(arguments);
         List<String> words = arguments.words();
         if (arguments.get(JobSyntax.NODE).filter(String::isBlank).isPresent()) {
             throw CommandException.usage("--node needs a value. See: corelink help rerun");
         }
         if (arguments.has(CommandSyntax.FORWARDED)) {
-            return rerun(jobs.forwarded(words));
+            return rerun(jobs.forwarded(words), change);
         }
         if (String.join("", words).isBlank()) {
             throw CommandException.usage("Name the jobs to rerun, such as 17, ws2/17 or failed.");
         }
-        return JobLookup.areIds(words) ? rerun(jobs.locate(jobs.resolveExactly(words))) : search(words);
+        if (JobLookup.areIds(words)) {
+            return rerun(jobs.locate(jobs.resolveExactly(words)), change);
+        }
+        Matcher count = GPU_COUNT.matcher(String.join(" ", words));
+        if (count.matches() && JobLookup.areIds(List.of(count.group(1), count.group(3)))) {
+            List<JobId> ids = jobs.resolveExactly(List.of(count.group(1), count.group(3)));
+            if (jobs.records(ids).values().stream()
+                    .noneMatch(job -> job.labels().name().equals(count.group(2)))) {
+                return new ClientSteps()
+                        .next(Stream.concat(
+                                        Stream.of(RerunChange.GPUS.name() + "=" + count.group(2)),
+                                        passOn(ids, change).stream())
+                                .toList())
+                        .reply();
+            }
+        }
+        try {
+            return search(words, change);
+        } catch (CommandException e) {
+            throw words.stream().anyMatch(word -> word.matches("-n[0-9]*+|--.++|[A-Z][A-Z0-9_]*+=.*+"))
+                    ? e.followedBy(List.of(RerunChange.HELP))
+                    : e;
+        }
     }
 
-    private LocalReply search(List<String> words) throws CommandException {
+    private LocalReply search(List<String> words, RerunChange change) throws CommandException {
         boolean isAll = arguments.has(JobSyntax.ALL);
         JobList all = jobs.list(isAll ? JobPeriod.ALL : JobPeriod.DAY);
         JobList own = jobs.search(all, words, true)
@@ -75,7 +103,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                         entry -> Objects.requireNonNull(entry.status()).job().submitted()))
                 .map(entry -> JobLookup.ids(entry).getFirst())
                 .toList();
-        return steps.next(Stream.concat(Stream.of(JobSyntax.FOUND.name()), passOn(ids).stream())
+        return steps.next(Stream.concat(Stream.of(JobSyntax.FOUND.name()), passOn(ids, change).stream())
                         .toList())
                 .reply();
     }
@@ -93,16 +121,30 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                                 : stored.rerunAs().isEmpty() ? null : "already rerun");
     }
 
-    private List<String> passOn(List<JobId> ids) {
-        return Stream.concat(
+    private List<String> passOn(List<JobId> ids, RerunChange change) {
+        return Stream.of(
+                        change.options().stream(),
                         arguments.get(JobSyntax.NODE).map(node -> JobSyntax.NODE.name() + "=" + node).stream(),
                         JobSyntax.arguments(arguments, List.of(CommandSyntax.JSON, JobSyntax.FOUND), ids).stream())
+                .flatMap(words -> words)
                 .toList();
     }
 
     /** If a named job of this node can't be rerun, nothing happens. */
-    private LocalReply rerun(List<JobId> ids) throws CommandException {
-        ClientSteps steps = new ClientSteps();
+    private LocalReply rerun(List<JobId> ids, RerunChange change) throws CommandException {
+        for (JobId id : change.options().isEmpty() ? List.<JobId>of() : ids) {
+            if (jobs.view()
+                    .node(id.node())
+                    .filter(node -> node.state().version().matches("0\\.0(?:[12]\\.|3\\.[01]).*+"))
+                    .isPresent()) {
+                throw new CommandException(
+                        CommandException.UNAVAILABLE,
+                        "The node of " + jobs.name(id)
+                                + " runs a release before 0.03.2, which can't change a job. Nothing was submitted."
+                                + " Upgrade it, or use corelink run -d.");
+            }
+        }
+        ClientSteps steps = new ClientSteps().change(change.options());
         for (JobRecord record : jobs.require(ids.stream().filter(jobs::isHere).toList())) {
             rerun(new JobId(jobs.self().id(), record.number()), record, steps);
         }
@@ -118,7 +160,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                 rerun(id, record, steps);
             }
         }
-        jobs.forward(ids, JobSyntax.RERUN, this::passOn, steps);
+        jobs.forward(ids, JobSyntax.RERUN, some -> passOn(some, change), steps);
         return steps.reply();
     }
 

@@ -87,10 +87,14 @@ public final class JobEntries {
                 .toList();
         Map<String, Integer> held = started.stream()
                 .filter(record -> !record.isOver())
-                .collect(Collectors.toMap(
-                        record -> record.labels().user(),
-                        record -> record.gpus().size(),
-                        Integer::sum));
+                .flatMap(record -> record.gpus().stream()
+                        .map(gpu -> Map.entry(
+                                record.labels().user(),
+                                record.labels().options().isShared()
+                                        ? List.of(gpu.index())
+                                        : List.of(gpu.index(), record))))
+                .distinct()
+                .collect(Collectors.toMap(Map.Entry::getKey, _ -> 1, Integer::sum));
         List<String> served = started.stream()
                 .filter(record -> record.labels().starter().isRun())
                 .map(record -> record.labels().user())
@@ -149,7 +153,15 @@ public final class JobEntries {
                         ? new Metrics(job.utilization(), gpuMemory(job), usage.cpuCores(), usage.ramBytes())
                         : Metrics.NONE,
                 Stream.concat(
-                                Stream.of(detail(status, usage, pauses)),
+                                Stream.of(
+                                                detail(status, usage, pauses),
+                                                timeLeft(job, now),
+                                                job.parts()
+                                                        .getFirst()
+                                                        .record()
+                                                        .shareAdvice()
+                                                        .orElse(""))
+                                        .filter(text -> !text.isEmpty()),
                                 status.conflicts().stream().map(JobFindings.Conflict::describe))
                         .collect(Collectors.joining(" "))
                         .strip(),
@@ -253,6 +265,16 @@ public final class JobEntries {
                 ? ""
                 : Reservation.names(gpus) + (gpus.size() == 1 ? " is" : " are") + " paused for " + job.user()
                         + "'s jobs.";
+    }
+
+    /** Empty unless it is running with a limit. It only changes once a minute, because pages then fetch their rows again. */
+    public static String timeLeft(Job job, Instant now) {
+        return job.deadline()
+                .map(end -> Duration.between(now, end))
+                .map(left -> left.isNegative()
+                        ? "It has reached its time limit."
+                        : "Time left: " + (left.toMinutes() == 0 ? "under a minute" : JobCells.duration(left)) + ".")
+                .orElse("");
     }
 
     /** Why a running job doesn't get on; empty if it does. */

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.list.JobEntry.Allocation;
@@ -97,6 +98,10 @@ public final class JobListJson {
                 .ifPresent(reason ->
                         json.text("waitReason", EnumWords.of(reason.kind())).text("waitUntil", reason.until()));
         status.leftover().ifPresent(leftover -> json.text("idleLeftover", leftover.program()));
+        JobOptions options = status.job().options();
+        json.number("timeLimitSeconds", options.limitSeconds())
+                .text("deadline", status.job().deadline().orElse(null))
+                .number("share", options.isShared() ? (Integer) options.share() : null);
         JobLabels.Stored stored = status.job().stored();
         if (stored != null) {
             json.text("rerunOf", stored.rerunOf())

@@ -49,7 +49,7 @@ public final class JobUsage {
             parts.addAll(loads);
             for (JobLoad load : loads) {
                 GpuWait wait = load.gpuWait();
-                if (wait != null && !job.isSuspended()) {
+                if (wait != null && !job.isSuspended() && !job.options().isShared()) {
                     diagnoses.add(new JobDiagnosis(job, id, wait));
                 }
             }

@@ -50,6 +50,8 @@ final class GpuConflicts {
         return job.labels().starter().isRun()
                 ? !job.givenGpus().contains(gpu)
                 : !user.equals(holder.user())
-                        && !(holder.name().equals(RunRequest.SHELL) && UserName.isContainer(user));
+                        && !((holder.name().equals(RunRequest.SHELL)
+                                        || holder.options().isShared())
+                                && UserName.isContainer(user));
     }
 }

@@ -278,6 +278,11 @@ public final class JobRecorder implements AutoCloseable {
                 .forEach(book::save);
     }
 
+    /** The supervisor of a job has signaled it at its time limit, maybe while the server was down. */
+    public synchronized void onTimeLimit(RunningProcess supervisor) {
+        book.open().stream().filter(job -> supervisor.equals(job.wrapper())).forEach(OpenJob::onTimeLimit);
+    }
+
     /** Takes over a record that an earlier release has kept about this node. */
     public synchronized void adopt(JobRecord former, Instant lastAlive) {
         OpenJob job = book.adopt(former, lastAlive);
@@ -495,6 +500,7 @@ public final class JobRecorder implements AutoCloseable {
         }
         String user = Objects.requireNonNull(worker.owner().user());
         return worker.owner().container() != null
+                && !job.labels().options().isShared()
                 && job.hasGpus(worker.gpus())
                 && (user.equals(job.labels().user()) || UserName.isContainer(user));
     }

@@ -222,6 +222,7 @@ final class OpenJob {
         submitted = submitted.plus(change);
         start = start == null ? null : start.plus(change);
         lastAlive = lastAlive.plus(change);
+        killed = killed == null ? null : killed.plus(change);
     }
 
     /** Notes a signal from CoreLink, if the process is one of this job's. */
@@ -231,6 +232,16 @@ final class OpenJob {
                 || workers().anyMatch(worker -> worker.process().equals(process));
         killed = isOwn ? time : killed;
         return isOwn;
+    }
+
+    void onTimeLimit() {
+        killed = deadline().orElse(killed);
+    }
+
+    private Optional<Instant> deadline() {
+        return Optional.ofNullable(labels.options().timeLimit())
+                .filter(_ -> start != null)
+                .map(limit -> Objects.requireNonNull(start).plus(limit));
     }
 
     /** The wrapper of a detached job; null once it has reported. */
@@ -456,7 +467,11 @@ final class OpenJob {
             result = JobResult.of(code, end, now.time()).because(JobResult.Cause.EXIT, code.state());
         }
         return killed != null && end.isBefore(killed.plus(KILL_TIMEOUT))
-                ? result.because(JobResult.Cause.KILLED, JobState.STOPPED)
+                ? result.because(
+                        deadline().filter(time -> !time.isAfter(killed)).isPresent()
+                                ? JobResult.Cause.TIME_LIMIT
+                                : JobResult.Cause.KILLED,
+                        JobState.STOPPED)
                 : result;
     }
 

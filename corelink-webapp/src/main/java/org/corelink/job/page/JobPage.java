@@ -278,6 +278,21 @@ public class JobPage {
         return Math.max(0, status().job().hosts().size() - JobHistory.MAX_NODES);
     }
 
+    /** What {@code --time} and {@code --share} mean for it now; empty without them. */
+    public String getOptions() {
+        Job job = status().job();
+        return (JobEntries.timeLeft(job, now) + " "
+                        + job.parts()
+                                .getFirst()
+                                .record()
+                                .shareAdvice()
+                                .orElse(
+                                        job.options().isShared()
+                                                ? "Up to " + job.options().share() + " jobs share its GPU."
+                                                : ""))
+                .strip();
+    }
+
     /** Empty unless it went through a queue. */
     public String getWaited() {
         Duration waited = status().waited(now);

@@ -144,7 +144,9 @@ public record JobRow(
         if (measured != null) {
             return Quantity.energy(measured / 1_000);
         }
-        if (!run.hasStarted() || run.start().plus(Duration.ofMinutes(1)).isAfter(end)) {
+        if (!run.hasStarted()
+                || run.options().isShared()
+                || run.start().plus(Duration.ofMinutes(1)).isAfter(end)) {
             return Cell.NONE.text();
         }
         Set<GpuKey> used = run.gpus().stream().map(Job.JobGpu::key).collect(Collectors.toSet());

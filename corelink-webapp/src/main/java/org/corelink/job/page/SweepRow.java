@@ -14,6 +14,7 @@ import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobState;
+import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.SweepName;
 import org.corelink.job.list.JobEntry;
@@ -118,10 +119,11 @@ public record SweepRow(List<JobEntry> jobs) {
         }
     }
 
-    /** The causes of its failures, the most frequent first. */
+    /** Why its jobs have failed or were cut short, the most frequent first. */
     public List<Cause> causes() {
         return statuses()
-                .filter(JobStatus::hasFailed)
+                .filter(status -> status.hasFailed()
+                        || (status.result() != null && status.result().isCutShort()))
                 .collect(Collectors.groupingBy(SweepRow::cause, Collectors.counting()))
                 .entrySet()
                 .stream()
@@ -165,10 +167,12 @@ public record SweepRow(List<JobEntry> jobs) {
 
     /** The GPUs that it has now. */
     public int gpus() {
-        return statuses()
+        return (int) statuses()
                 .filter(status -> !status.state().isOver())
-                .mapToInt(status -> status.job().gpus().size())
-                .sum();
+                .flatMap(status -> status.job().gpus().stream())
+                .map(Job.JobGpu::key)
+                .distinct()
+                .count();
     }
 
     List<JobStatus> queued() {

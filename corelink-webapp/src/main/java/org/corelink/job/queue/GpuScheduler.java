@@ -127,29 +127,89 @@ final class GpuScheduler {
      */
     Map<QueueJob, List<Gpu>> assign(
             Supplier<List<QueueJob>> queued,
-            List<Lease> held,
+            List<QueueJob> holders,
             Predicate<QueueJob> isReady,
             Predicate<QueueJob> isAbsent,
             Moment now) {
         collecting.removeIf(job -> !(job.phase instanceof Phase.Queued));
+        List<Lease> held = holders.stream().map(QueueJob::lease).toList();
         List<Gpu> left = unheld(held);
+        SharedGpus shared = new SharedGpus(parts, holders);
         Map<QueueJob, List<Gpu>> given = new LinkedHashMap<>();
-        if (!sample.isOpen() || left.isEmpty()) {
+        if (!sample.isOpen() || (left.isEmpty() && shared.isEmpty())) {
             return given;
         }
+        Turns turns = turns(held);
+        List<QueueJob> line = turns.sort(collecting, queued.get(), each -> each.request);
+        Predicate<QueueJob> isWaiting =
+                job -> !given.containsKey(job) && isReady.test(job) && !job.request.isAfter(sample.reboot());
+        // The jobs that were offered a GPU together all get it, although the first start ends their user's turn.
+        for (QueueJob job : shared.isEmpty() ? List.<QueueJob>of() : line) {
+            if (job.phase instanceof Phase.Offered offered && isWaiting.test(job)) {
+                shared.join(
+                                job,
+                                gpu -> gpu.index() == offered.gpus().getFirst().index()
+                                        && isUsableWhenReturned(gpu, job.request),
+                                _ -> true)
+                        .ifPresent(gpu -> given.put(job, List.of(gpu)));
+            }
+        }
         Set<List<Object>> unsatisfied = new HashSet<>();
-        for (QueueJob job : turns(held).sort(collecting, queued.get(), each -> each.request)) {
-            if (left.isEmpty()) {
+        for (QueueJob job : line) {
+            if (left.isEmpty() && shared.isEmpty()) {
                 break;
             }
-            if (isReady.test(job)
-                    && !job.request.isAfter(sample.reboot())
-                    && !unsatisfied.contains(kind(job.request))) {
+            if (job.share() > 1 && isWaiting.test(job)) {
+                shared.join(
+                                job,
+                                gpu -> isUsableWhenReturned(gpu, job.request),
+                                group -> hasTurn(group, turns, line, isWaiting))
+                        .ifPresent(gpu -> given.put(job, List.of(gpu)));
+            }
+            if (!left.isEmpty() && isWaiting.test(job) && !unsatisfied.contains(kind(job.request))) {
                 take(job, left, isAbsent.test(job), now)
-                        .ifPresentOrElse(gpus -> given.put(job, gpus), () -> unsatisfied.add(kind(job.request)));
+                        .ifPresentOrElse(
+                                gpus -> {
+                                    given.put(job, gpus);
+                                    shared.open(gpus.getFirst(), List.of(job), true);
+                                },
+                                () -> unsatisfied.add(kind(job.request)));
             }
         }
         return given;
+    }
+
+    /** Whether a job of this group would get its GPU if that were returned now. Otherwise, it must drain, or it would never be. A user's turn fills a GPU once. */
+    private boolean hasTurn(SharedGpus.Group group, Turns turns, List<QueueJob> line, Predicate<QueueJob> isWaiting) {
+        String user = group.jobs().getFirst().request.user();
+        Stream<QueueJob> next = group.isNew()
+                ? line.stream()
+                        .filter(job ->
+                                order == QueueOrder.FIFO || job.request.user().equals(user))
+                : turns.withoutGpuOf(user).sort(collecting, line, job -> job.request).stream();
+        return next.filter(job -> isWaiting.test(job) && isUsableWhenReturned(group.gpu(), job.request))
+                .findFirst()
+                .filter(group::matches)
+                .isPresent();
+    }
+
+    /** Whether only its present jobs keep the request from using a GPU. */
+    private boolean isUsableWhenReturned(Gpu gpu, GpuRequest request) {
+        return !isReservedForOthers(gpu, request)
+                && availability(gpu, request)
+                        .without(
+                                Reason.PROCESS,
+                                Reason.UNLISTED_LOAD,
+                                Reason.UNLISTED_MEMORY,
+                                Reason.DESKTOP,
+                                Reason.RECENT_USE)
+                        .isFree()
+                && request.choice().couldAccept(gpu);
+    }
+
+    private boolean isReservedForOthers(Gpu gpu, GpuRequest request) {
+        return sample.reserved().on(gpu.index()).stream()
+                .anyMatch(each -> each.job() || !each.user().equals(request.user()));
     }
 
     /** Equal for requests that can use the same GPUs, of which a sweep has thousands. */
@@ -195,7 +255,7 @@ final class GpuScheduler {
      */
     private boolean isUsable(Gpu gpu, GpuRequest request) {
         List<Reservation> reserved = sample.reserved().on(gpu.index());
-        if (reserved.stream().anyMatch(each -> each.job() || !each.user().equals(request.user()))) {
+        if (isReservedForOthers(gpu, request)) {
             return false;
         }
         Availability availability = availability(gpu, request);

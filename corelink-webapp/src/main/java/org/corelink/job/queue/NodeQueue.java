@@ -31,7 +31,7 @@ import org.corelink.shared.text.PeriodEnd;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's queue of {@code corelink run} jobs. A job starts at most once, a GPU has one holder, and nothing is confirmed before it's stored.
+ * This node's queue of {@code corelink run} jobs. A job starts at most once, a GPU has one job or one user's sharing jobs, and nothing is confirmed before it's stored.
  *
  * <p>It has no clock, lock, thread or file. The caller applies events one at a time, appends each step's entries to the journal, carries out its
  * effects, and reports the writes as events. A phase changes immediately, but replies, starts and lists wait for the write. A failed write is
@@ -309,7 +309,7 @@ public final class NodeQueue {
     private void assignGpus() {
         Map<QueueJob, List<Gpu>> given = scheduler.assign(
                 this::queued,
-                held(),
+                holders(),
                 job -> !confirmations.isFailing() && job.obstacle() == null && clients.isExpected(job.client(), now),
                 job -> job.client().isCommand() && !clients.isConnected(job.client()),
                 now);
@@ -333,7 +333,7 @@ public final class NodeQueue {
             job.phase = new Phase.Offered(gpus, now.after(CLAIM_TIMEOUT));
             effects.add(new QueueEffect.Offer(job.number, job.client(), job.command.file(), true));
         } else if (job.phase instanceof Phase.Exited(Lease lease, Duration time, boolean isSearching) && !isSearching) {
-            // Containers are only recognized by the GPUs that they were given.
+            // Containers are only recognized by the GPUs that they were given, which says nothing on a shared one.
             List<Gpu> gpus = scheduler.sample().gpus();
             if (gpus.stream()
                             .map(Gpu::index)
@@ -341,7 +341,7 @@ public final class NodeQueue {
                             .containsAll(lease.reservation().gpus())
                     || now.hasReached(time.plus(SAMPLE_TIMEOUT))) {
                 job.phase = new Phase.Exited(lease, time, true);
-                effects.add(new QueueEffect.Search(job.number, lease, gpus));
+                effects.add(new QueueEffect.Search(job.number, lease, job.share() > 1 ? List.of() : gpus));
             }
         }
     }
@@ -683,9 +683,12 @@ public final class NodeQueue {
     }
 
     private List<Lease> held() {
+        return holders().stream().map(QueueJob::lease).toList();
+    }
+
+    private List<QueueJob> holders() {
         return active().stream()
                 .filter(job -> job.phase instanceof Phase.Holding)
-                .map(job -> ((Phase.Holding) job.phase).lease())
                 .toList();
     }
 

@@ -168,6 +168,15 @@ final class QueueJob {
                         ""));
     }
 
+    int share() {
+        return labels.options().share();
+    }
+
+    /** Only while it is {@link Phase.Holding}. */
+    Lease lease() {
+        return ((Phase.Holding) phase).lease();
+    }
+
     QueueClient client() {
         return request.client();
     }

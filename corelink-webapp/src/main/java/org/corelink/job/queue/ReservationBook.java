@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -216,7 +217,10 @@ public final class ReservationBook {
         }
         Instant now = clock.get().time();
         List<Reservation> reserved = lookAtStored(now);
+        // The jobs on a shared GPU are one holder.
+        Set<List<Object>> places = new HashSet<>();
         List<Reservation> programs = leases.get().stream()
+                .filter(each -> places.add(List.of(each.reservation().gpus(), each.parts())))
                 .map(each -> observed(each.reservation(), now))
                 .toList();
         used.keySet()

@@ -16,6 +16,13 @@ import org.corelink.job.QueueOrder;
  * @param served the users who have had jobs, the one with the latest start last
  */
 record Turns(QueueOrder order, Map<String, Integer> held, List<String> served) {
+    /** The same after that user has returned a GPU. */
+    Turns withoutGpuOf(String user) {
+        Map<String, Integer> fewer = new HashMap<>(held);
+        fewer.computeIfPresent(user, (_, count) -> count - 1);
+        return new Turns(order, fewer, served);
+    }
+
     /** The jobs of {@code first} stay in front. */
     <T> List<T> sort(Collection<T> first, List<T> jobs, Function<T, GpuRequest> request) {
         Map<String, Integer> gpus = new HashMap<>(held);

@@ -19,11 +19,17 @@ public final class ReservationSyntax {
 
     static final Option COUNT = new Option(
             List.of("-n", "--gpus"), CommandSyntax.Arity.ONE, "N", "Use this many GPUs on one node (default: 1).");
-    static final Option SEARCH =
+    public static final Option SEARCH =
             Option.value("--search", "SEARCH", "Only use GPUs that match, such as h100 or 'vram>=40'.");
     static final Option FOR = Option.words("--for", "DURATION", "End after this long, such as 2h, 3d or 02:00:00.");
     static final Option UNTIL =
             Option.words("--until", "TIME", "End at this time, such as 18:00, 'tomorrow 9:00' or Friday.");
+    public static final Option TIME = Option.value(
+            "--time",
+            "DURATION",
+            "Kill the job after it has run this long, such as 8h, or none. It gets two minutes to save its work.");
+    public static final Option SHARE =
+            Option.value("--share", "N", "Let up to N of your detached jobs with the same N use one GPU.");
     static final Option FROM =
             Option.words("--from", "TIME", "The time at which the reservation starts, if that isn't now.");
     public static final Option NODE =
@@ -73,8 +79,14 @@ public final class ReservationSyntax {
                             "The variables that the job gets: all of yours (default), merge to add those of your login"
                                     + " on another node, or none but PATH and your Conda or virtual environment."),
                     SEARCH,
-                    FOR,
-                    UNTIL,
+                    TIME,
+                    SHARE,
+                    Option.words(
+                            FOR.name(),
+                            FOR.label(),
+                            "Release the GPUs after this long, such as 2h. It isn't a time limit: the job goes on. See"
+                                    + " --time."),
+                    Option.words(UNTIL.name(), UNTIL.label(), "The same at a time, such as 18:00 or 'tomorrow 9:00'."),
                     Option.flag("--json", "With -d, print the job's ID as JSON."),
                     Option.flag("--no-wait", "Exit with code 7 instead of waiting if too few GPUs are free.")),
             List.of(

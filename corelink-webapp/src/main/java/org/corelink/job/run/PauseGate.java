@@ -11,6 +11,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.GpuPause;
 import org.corelink.job.cluster.JobTracker;
@@ -72,8 +73,8 @@ final class PauseGate {
         }
     }
 
-    GpuChoice around(GpuSearch search, String sweep) {
-        return new Choice(search, sweep, this);
+    GpuChoice around(GpuSearch search, JobLabels job) {
+        return job.options().isShared() ? search : new Choice(search, job.sweep(), this);
     }
 
     List<GpuPause> of(String user, String sweep) {

@@ -47,7 +47,7 @@ import org.corelink.ui.terminal.SshTarget;
  * Chooses the node for {@code corelink run --node}. Thread-safe.
  *
  * <p>The command {@code place} takes the caller's process ID, the node or {@code any}, the number of GPUs, the search, the IDs of nodes
- * that have failed, {@code sweep=ID}, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
+ * that have failed, {@code sweep=ID}, {@code share=N}, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
  * another node its SSH target and IP address. A line before that can start with {@code note}, and is for the user. With
  * {@code queue = slurm}, the only line can be {@code slurm}: the client then submits the job here, and names the node.
  *
@@ -67,6 +67,7 @@ public final class Placement {
 
     private static final int FIXED_ARGUMENTS = 4;
     private static final String SWEEP = "sweep=";
+    private static final String SHARE = "share=";
 
     private final Supplier<ClusterView> view;
     private final Function<Predicate<JobPart>, List<JobPart>> records;
@@ -85,10 +86,10 @@ public final class Placement {
     private final RefusedNodes refused = new RefusedNodes();
     private final LeftOutNodes leftOut = new LeftOutNodes();
 
-    private record Choice(NodeId node, String user, int gpus, Instant time) {}
+    private record Choice(NodeId node, String user, int gpus, int share, Instant time) {}
 
-    /** {@code spare} is what stays free after the node's queue and this job, or is missing for them. */
-    private record Load(NodeView node, long spare, long size) {
+    /** {@code spare} is what stays free after the node's queue and this job, or is missing for them. {@code joins} is true if the job needs no further GPU. */
+    private record Load(NodeView node, long spare, long size, boolean joins) {
         double rank() {
             return spare >= 0 ? spare : (double) spare / Math.max(1, size);
         }
@@ -178,12 +179,27 @@ public final class Placement {
 
     /** {@code command} identifies the caller, which asks again after a refusal. {@code failed} has the IDs of nodes. */
     private record Question(
-            String command, int count, GpuSearch search, List<String> failed, String context, String sweep) {}
+            String command,
+            int count,
+            GpuSearch search,
+            List<String> failed,
+            String context,
+            String sweep,
+            int share) {}
+
+    private static String value(List<String> words, String prefix) {
+        return words.stream()
+                .skip(FIXED_ARGUMENTS)
+                .filter(word -> word.startsWith(prefix))
+                .map(word -> word.substring(prefix.length()))
+                .findFirst()
+                .orElse("");
+    }
 
     private Question question(Caller caller, List<String> words) throws CommandException {
         Map<Boolean, List<String>> isContext = words.stream()
                 .skip(FIXED_ARGUMENTS)
-                .filter(word -> !word.startsWith(SWEEP))
+                .filter(word -> !word.startsWith(SWEEP) && !word.startsWith(SHARE))
                 .collect(Collectors.partitioningBy(word -> word.startsWith("/")));
         return new Question(
                 caller.uid() + "/" + words.getFirst(),
@@ -191,12 +207,8 @@ public final class Placement {
                 search(words.get(3), caller.user()),
                 Objects.requireNonNull(isContext.get(false)),
                 Objects.requireNonNull(isContext.get(true)).stream().findFirst().orElse(RefusedNodes.ALL_JOBS),
-                words.stream()
-                        .skip(FIXED_ARGUMENTS)
-                        .filter(word -> word.startsWith(SWEEP))
-                        .map(word -> word.substring(SWEEP.length()))
-                        .findFirst()
-                        .orElse(""));
+                value(words, SWEEP),
+                value(words, SHARE).matches("[0-9]{1,2}") ? Integer.parseInt(value(words, SHARE)) : 1);
     }
 
     private String placeWithNotes(Question question, Instant now) throws CommandException {
@@ -231,7 +243,7 @@ public final class Placement {
                         question.failed.isEmpty() && note.isEmpty()
                                 ? "All suitable nodes are in maintenance."
                                 : ("No other node can take the job. Nothing was started. " + note).strip()));
-        pending.put(question.command, new Choice(best.id(), user, question.count, now));
+        pending.put(question.command, new Choice(best.id(), user, question.count, question.share, now));
         Instant previous = lastChoices.put(user, now);
         boolean isInLoop =
                 previous != null && previous.plus(LeftOutNodes.LOOP_PAUSE).isAfter(now);
@@ -305,6 +317,7 @@ public final class Placement {
                 .max(Comparator.comparing((Load load) -> load.size >= question.count)
                         .thenComparing(load -> SlurmNode.of(load.node).isEmpty())
                         .thenComparing(load -> !PendingReboot.isOn(load.node))
+                        .thenComparing(load -> load.joins && load.spare >= 0)
                         .thenComparingDouble(Load::rank)
                         .thenComparing(load -> load.node.self()))
                 .map(Load::node);
@@ -371,10 +384,22 @@ public final class Placement {
                 .flatMap(each -> each.gpus().stream())
                 .filter(gpu -> !taken.contains(gpu))
                 .count();
+        SharedLoad shared = new SharedLoad();
+        if (node.state().gpus().stream().anyMatch(gpu -> gpu.inventory().canBeShared())) {
+            open.forEach(job ->
+                    shared.add(job.labels().user(), job.labels().options().share(), job.givenGpus()));
+            pending.values().stream()
+                    .filter(choice -> choice.node.equals(node.id()))
+                    .forEach(choice -> shared.add(choice.user, choice.share, List.of()));
+        }
+        int passengers = shared.passengers();
+        shared.add(search.user(), question.share, List.of());
+        boolean joins = shared.passengers() > passengers;
         return new Load(
                 node,
-                free - Math.max(0, queued + chosen - started) - question.count,
-                search.possible(node) - paused.size());
+                free - Math.max(0, queued + chosen - passengers - started) - (joins ? 0 : question.count),
+                search.possible(node) - paused.size(),
+                joins);
     }
 
     /** The node's GPUs that could match, but are paused for the sweep. */

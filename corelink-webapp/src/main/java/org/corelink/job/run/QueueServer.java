@@ -134,7 +134,7 @@ public final class QueueServer implements AutoCloseable {
             case QueryResult.Understood(Query query) ->
                 pauses.around(
                         new GpuSearch(query, entry.job().labels().user(), node.view),
-                        entry.job().labels().sweep());
+                        entry.job().labels());
             case QueryResult.Misunderstood(String message, int _) -> throw new IllegalArgumentException(message);
         };
     }
@@ -342,7 +342,11 @@ public final class QueueServer implements AutoCloseable {
 
         private void start(QueueEffect.Start start) {
             Reservation held = start.lease().reservation();
-            if (connections.start(start) && !start.isRepeated()) {
+            JobRecord job = recorder.records().find(start.number());
+            if (connections.start(start)
+                    && !start.isRepeated()
+                    && job != null
+                    && !job.labels().options().isShared()) {
                 pauses.onStart(held.user(), held.gpus(), start.number());
             }
             if (!start.isRepeated()) {

@@ -49,11 +49,12 @@ final class RunConnection {
 
     QueueEvent toEvent(long call) {
         JobLabels labels = JobLabels.of(
-                isDetached() ? JobLabels.Starter.DETACHED : JobLabels.Starter.RUN,
-                job.user(),
-                job.name(),
-                "",
-                job.gpus());
+                        isDetached() ? JobLabels.Starter.DETACHED : JobLabels.Starter.RUN,
+                        job.user(),
+                        job.name(),
+                        "",
+                        job.gpus())
+                .with(question.options());
         return new QueueEvent.Submit(call, request, labels, job.command(), null, question.waits(), null);
     }
 

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.local.JobName;
 import org.corelink.job.local.RunRequest;
@@ -63,9 +64,10 @@ record RunQuestion(
         String program,
         ZoneRules zone,
         Submission submission,
-        @Nullable List<String> arguments) {
+        @Nullable List<String> arguments,
+        JobOptions options) {
     /** The fields of the requests {@code run} and {@code submit}. */
-    static final String FIELDS = "gpus search for wait since zone name arg omitted";
+    static final String FIELDS = "gpus search for wait since zone name arg omitted time share";
 
     /** Of 0.03.0. Adds the fields of a {@link Submission}. Only sent with {@code --name} or {@code --detach}. */
     static final String WITH_SUBMISSION = "corelink-run-3";
@@ -120,6 +122,10 @@ record RunQuestion(
         if (count == 0 || count > MOST) {
             throw CommandException.usage("The number of GPUs must be between 1 and " + MOST + ".");
         }
+        JobOptions options = JobOptions.parse(message.text("time"), message.text("share"));
+        if (options.isShared() && count > 1) {
+            throw CommandException.usage("Only jobs with one GPU can share it. For " + count + " GPUs, use --share 1.");
+        }
         Duration since = Duration.ofMillis(10 * message.number("since"));
         Duration waited = waited(since);
         Instant typed = Instant.now().minus(waited);
@@ -141,7 +147,8 @@ record RunQuestion(
                         .orElse(""),
                 zone,
                 new Submission(message.text("name"), message.text("log"), -1, message.text("omitted")),
-                message.arguments());
+                message.arguments(),
+                options);
     }
 
     static String fileName(String word) {
@@ -200,7 +207,8 @@ record RunQuestion(
                 program,
                 zone,
                 submission,
-                null);
+                null,
+                JobOptions.NONE);
     }
 
     private static Duration waited(Duration since) {

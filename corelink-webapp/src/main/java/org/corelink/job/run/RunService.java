@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.corelink.job.JobOptions;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.job.local.LogEnd;
 import org.corelink.job.local.RunRequest;
@@ -57,6 +59,8 @@ public final class RunService {
         requests.addAll(reruns.requests());
         requests.addAll(new SubmitService(queue, recorder.records(), reruns, admission, slurm, sweeps).requests());
         requests.add(sweeps.request());
+        requests.add(QueueProtocol.Request.of(
+                "options", RunQuestion.FIELDS, (message, _, connection) -> checkOptions(message, connection)));
         requests.add(queue.output().request());
         requests.addAll(slurm.requests());
         requests.add(QueueProtocol.Request.of(
@@ -77,6 +81,17 @@ public final class RunService {
                 new LocalCommand.Queued(RunQuestion.FLAG_FORM, this::serve),
                 new LocalCommand.Queued(RunQuestion.FORMER, this::serve),
                 new LocalCommand.Queued(EXIT_REPORT, this::takeReport));
+    }
+
+    /** The client stores the time limit in seconds, because it must keep to that without the server. */
+    private void checkOptions(QueueMessage message, LocalConnection connection) throws IOException, CommandException {
+        JobOptions options = RunQuestion.of(message).options();
+        if (options.isShared() && slurm.slurm().isEngine()) {
+            throw CommandException.usage(
+                    "Slurm gives each job its own GPUs, so --share can't be used. Start several runs from one job, as"
+                            + " with xargs -P 4.");
+        }
+        connection.send("time " + Objects.toString(options.limitSeconds(), "") + "\nok");
     }
 
     private void takeReport(LocalConnection connection) throws IOException {

@@ -32,10 +32,10 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
 
     List<QueueProtocol.Request> requests() {
         return List.of(
-                QueueProtocol.Request.of("runner", "context", this::connect),
+                QueueProtocol.Request.of("runner", "context options", this::connect),
                 QueueProtocol.Request.of("claim", "job file supervisor program changed", this::claim),
                 QueueProtocol.Request.of("skip", "job file outcome reason", this::skip),
-                QueueProtocol.Request.of("exit", "code uptime text", this::exit));
+                QueueProtocol.Request.of("exit", "code uptime text limited", this::exit));
     }
 
     private void connect(QueueMessage message, RunningProcess client, LocalConnection connection)
@@ -49,7 +49,11 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
         }
         QueueClient runner = queue.runners.connect(
                 client,
-                new Runner.Connection(new LineChannel(connection.handOver()), message.text("context"), context));
+                new Runner.Connection(
+                        new LineChannel(connection.handOver()),
+                        message.text("context"),
+                        context,
+                        message.has("options")));
         queue.thread.post(new QueueEvent.Contact(runner, Presence.CONNECTED, ""));
     }
 
@@ -95,6 +99,9 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
                 && code <= Exit.SIGNAL_OFFSET + MAX_SIGNAL
                 && code != Exit.SIGNAL_OFFSET + SIGABRT;
         LogEnd log = code == 0 ? LogEnd.ofSuccess(message.text("text")) : LogEnd.of(message.text("text"), !isSignal);
+        if (message.has("limited")) {
+            recorder.onTimeLimit(client);
+        }
         Optional<JobRecord> job = recorder.onReport(client, code, Duration.ofSeconds(message.number("uptime")), log);
         if (job.isPresent()) {
             if (code == 0) {
@@ -102,7 +109,7 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
                 queue.output().onText(job.get().number(), message.text("text"));
             }
             recorder.settle();
-            for (String advice : advice(job.get().findings())) {
+            for (String advice : advice(job.get())) {
                 connection.send(QueueProtocol.line("say " + advice));
             }
         }
@@ -113,13 +120,16 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
     }
 
     /** The runner adds it to the log. */
-    private static List<String> advice(JobFindings findings) {
-        return Stream.concat(
+    private static List<String> advice(JobRecord job) {
+        JobFindings findings = job.findings();
+        return Stream.of(
+                        job.shareAdvice().stream(),
                         findings.conflicts().stream().map(JobFindings.Conflict::warning),
                         Stream.ofNullable(findings.failure())
                                 .filter(failure -> failure.kind() == FailureCause.Kind.PORT_IN_USE)
                                 .map(_ -> "Jobs that run side by side need different ports. For torchrun, add"
                                         + " --standalone, and for Accelerate, --main_process_port 0."))
+                .flatMap(lines -> lines)
                 .toList();
     }
 }

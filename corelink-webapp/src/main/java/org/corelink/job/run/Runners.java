@@ -105,8 +105,15 @@ final class Runners {
      *
      * @param isPrivate whether the job needs open files or the directory of this very process
      * @param port the value of {@code --port}. A runner that was started with one takes no other jobs
+     * @param hasOptions whether the job has a field that runners of 0.03.1 refuse
      */
-    Choice choose(RunningProcess client, String user, boolean isPrivate, String port, LocalConnection connection)
+    Choice choose(
+            RunningProcess client,
+            String user,
+            boolean isPrivate,
+            String port,
+            boolean hasOptions,
+            LocalConnection connection)
             throws IOException, InterruptedException, CommandException {
         ProcessContext context = ProcessContext.of(LinuxProcess.of(client.pid()));
         boolean isKnown =
@@ -118,18 +125,26 @@ final class Runners {
                     : "It was submitted from a sandbox, a container or a Slurm job.";
         } else if (unit.isForNewJobs()) {
             Optional<Runner> runner = awaitUnit(client.uid(), user);
-            if (runner.map(Runner::connection)
-                    .filter(current -> current.context().hasGroupsOf(context))
-                    .isPresent()) {
+            boolean isTooOld = hasOptions
+                    && runner.map(Runner::connection)
+                            .filter(current -> !current.knowsOptions())
+                            .isPresent();
+            if (!isTooOld
+                    && runner.map(Runner::connection)
+                            .filter(current -> current.context().hasGroupsOf(context))
+                            .isPresent()) {
                 return new Choice(runner.get(), "");
             }
-            obstacle = runner.isPresent()
-                    ? "It needs other groups than your running jobs have, as after newgrp."
-                    : failure(client.uid()).orElse("");
+            obstacle = isTooOld
+                    ? "The runner of your other jobs is from before the upgrade, and doesn't know --time and --share."
+                    : runner.isPresent()
+                            ? "It needs other groups than your running jobs have, as after newgrp."
+                            : failure(client.uid()).orElse("");
         }
         String name = isPrivate || !isKnown
                 ? RunRequest.run(client)
-                : UUID.nameUUIDFromBytes((context + port).getBytes(StandardCharsets.UTF_8))
+                : UUID.nameUUIDFromBytes(
+                                (context + port + (hasOptions ? " options" : "")).getBytes(StandardCharsets.UTF_8))
                         .toString();
         return new Choice(awaitSpawned(new Context(client.uid(), name), connection), obstacle);
     }

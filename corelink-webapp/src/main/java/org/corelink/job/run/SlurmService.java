@@ -52,7 +52,7 @@ public record SlurmService(
         if (question.end() != null) {
             throw CommandException.usage(
                     "With Slurm, a job keeps its GPUs until it ends, so --for and --until can't be used. To kill it"
-                            + " after some time, set Slurm's limit, such as SBATCH_TIMELIMIT=8:00:00.");
+                            + " after some time, use --time or SBATCH_TIMELIMIT=8:00:00.");
         }
         if (question.submission().isDetached() && !question.waits()) {
             throw CommandException.usage(
@@ -121,6 +121,7 @@ public record SlurmService(
                 "");
         JobLabels labels = JobLabels.of(
                         JobLabels.Starter.DETACHED, asked.user(), asked.name(), isOwnJob ? id : "", asked.gpus())
+                .with(RunQuestion.of(message).options())
                 .with(new JobLabels.Stored(
                         message.text("search"), isOwnJob, message.text("rerun-of"), "", message.text("sweep")));
         List<Integer> gpus =

@@ -71,8 +71,13 @@ record SubmitService(
         Admission.awaitStart(messages::isReady);
         admission.check(question, request, search, false);
         admission.warnOfSlurm(connection);
-        Runners.Choice choice =
-                queue.runners.choose(client, request.user(), message.has("private"), message.text("port"), connection);
+        Runners.Choice choice = queue.runners.choose(
+                client,
+                request.user(),
+                message.has("private"),
+                message.text("port"),
+                message.has("time") || message.has("share"),
+                connection);
         QueueEvent.Replaced replaced = reruns.replaced(message, request.user());
         StoredRequest stored = new StoredRequest(
                 client.uid(),
@@ -84,6 +89,7 @@ record SubmitService(
                 Integer.toHexString(message.text("needs").hashCode()),
                 replaced == null ? 0 : replaced.number());
         JobLabels labels = JobLabels.of(JobLabels.Starter.DETACHED, request.user(), request.name(), "", request.gpus())
+                .with(question.options())
                 .with(new JobLabels.Stored(
                         question.search(), stored.runner() == null, message.text("rerun-of"), "", sweep));
         GpuRequest gpus = new GpuRequest(
@@ -91,7 +97,7 @@ record SubmitService(
                 labels.user(),
                 labels.name(),
                 request.gpus(),
-                queue.pauses.around(search, sweep),
+                queue.pauses.around(search, labels),
                 question.end(),
                 request.since(),
                 null);

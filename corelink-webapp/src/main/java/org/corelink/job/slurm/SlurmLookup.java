@@ -18,6 +18,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobFindings;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
@@ -316,7 +317,8 @@ public final class SlurmLookup {
                 null,
                 row.gpus(),
                 "slurm-" + row.id(),
-                isOwn(row) ? stored(row) : null);
+                isOwn(row) ? stored(row) : null,
+                JobOptions.NONE);
         JobRecord record = new JobRecord(
                 JobPart.slurmNumber(row.id()),
                 labels,

@@ -83,6 +83,11 @@ public record GpuInventory(
         return computeMode == ComputeMode.EXCLUSIVE_PROCESS || computeMode == ComputeMode.EXCLUSIVE_THREAD;
     }
 
+    /** Whether {@code run --share} puts several jobs on it. */
+    public boolean canBeShared() {
+        return !mig.isEnabled() && !isExclusive();
+    }
+
     public GpuInventory withIndex(int newIndex) {
         return new GpuInventory(
                 newIndex, model, identity, memoryMiB, powerLimits, pcie, mig, computeMode, nvLinks, topology);

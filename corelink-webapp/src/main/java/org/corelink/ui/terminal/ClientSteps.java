@@ -106,6 +106,11 @@ public final class ClientSteps {
                         isJson ? "json" : "text"));
     }
 
+    /** The reruns that follow get these {@code --OPTION=VALUE}. */
+    public ClientSteps change(List<String> options) {
+        return options.isEmpty() ? this : add("change", options.stream());
+    }
+
     /** Has Slurm cancel jobs. If it refuses, the command exits. */
     public ClientSteps cancelInSlurm(List<String> ids, boolean isForced) {
         return ids.isEmpty()

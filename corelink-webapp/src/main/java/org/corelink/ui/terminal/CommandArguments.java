@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.search.Query;
 import org.corelink.shared.PrintableText;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The arguments of a command, as its {@link CommandSyntax} reads them.
  *
- * @param options by their long names; a flag has an empty value
+ * @param options by their long names; a flag has an empty value, and several values are separated by zero bytes
  * @param words those that belong to no option
  */
 public record CommandArguments(Map<String, String> options, List<String> words) {
@@ -80,7 +81,9 @@ public record CommandArguments(Map<String, String> options, List<String> words) 
                 rest.clear();
             } else if (option != null) {
                 String value = value(syntax, option, parts.group(2) == null ? parts.group(3) : parts.group(2), rest);
-                if (options.put(option.name(), value) != null && option.arity() != Arity.NONE) {
+                if (option.arity() == Arity.REPEATED) {
+                    options.merge(option.name(), value, (earlier, next) -> earlier + "\0" + next);
+                } else if (options.put(option.name(), value) != null && option.arity() != Arity.NONE) {
                     throw usage(option.name() + " was given more than once.");
                 }
             } else if (syntax.verb().equals("kill") && SIGNAL.matcher(word).matches()) {
@@ -117,6 +120,12 @@ public record CommandArguments(Map<String, String> options, List<String> words) 
             }
             return Objects.requireNonNullElse(attached, "");
         }
+        if (option.arity() == Arity.REST && (attached != null || !rest.isEmpty())) {
+            String all =
+                    Stream.concat(Stream.ofNullable(attached), rest.stream()).collect(Collectors.joining("\0"));
+            rest.clear();
+            return all;
+        }
         if (attached == null
                 && (rest.isEmpty()
                         || syntax.option(rest.element().split("=", 2)[0]).isPresent())) {
@@ -133,6 +142,10 @@ public record CommandArguments(Map<String, String> options, List<String> words) 
 
     public Optional<String> get(Option option) {
         return Optional.ofNullable(options.get(option.name()));
+    }
+
+    public List<String> values(Option option) {
+        return get(option).map(all -> List.of(all.split("\0", -1))).orElse(List.of());
     }
 
     public boolean has(Option option) {

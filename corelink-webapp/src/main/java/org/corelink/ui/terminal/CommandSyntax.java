@@ -22,7 +22,11 @@ public record CommandSyntax(
         NONE,
         ONE,
         /** All words up to the next option, as in {@code --until tomorrow 9:00}. */
-        WORDS
+        WORDS,
+        /** One value each time that it is given. */
+        REPEATED,
+        /** All remaining arguments, as they are. */
+        REST
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.Set;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.Exit;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.GpuUse;
 import org.corelink.job.JobResult;
@@ -52,7 +53,8 @@ public final class TestJobs {
                 group,
                 0,
                 "job" + start.getEpochSecond(),
-                null);
+                null,
+                JobOptions.NONE);
         List<JobPart> parts = gpus.stream()
                 .map(gpu -> {
                     GpuUse use =

@@ -37,6 +37,7 @@ final class QueueLedger {
         RunningProcess process;
 
         List<Gpu> gpus = List.of();
+        int share = 1;
         boolean hasStarted;
         boolean isCancelled;
         /** Its submission was refused, and its file is gone. */
@@ -65,7 +66,12 @@ final class QueueLedger {
         require(gpus.size() == job.request.count(), "2: %s gets %d GPUs", job.name, gpus.size());
         for (Job other : jobs) {
             require(
-                    other.process == null || Collections.disjoint(other.gpus, gpus),
+                    other.process == null
+                            || Collections.disjoint(other.gpus, gpus)
+                            || (job.share == other.share
+                                    && job.request.user().equals(other.request.user())
+                                    && !gpus.getFirst().isPart()
+                                    && sharers(gpus) < job.share),
                     "2: %s gets a GPU of %s",
                     job.name,
                     other.name);
@@ -80,6 +86,11 @@ final class QueueLedger {
         job.gpus = gpus;
     }
 
+    private int sharers(List<Gpu> gpus) {
+        return select(job -> job.process != null && !Collections.disjoint(job.gpus, gpus))
+                .size();
+    }
+
     void onCancelled(Job job) {
         require(!job.hasStarted, "4: %s is reported as cancelled after its start", job.name);
         job.isCancelled = true;
@@ -87,7 +98,7 @@ final class QueueLedger {
 
     /** After each step. Several jobs can have parts of the GPU {@code divided}. */
     void check(NodeJobs records, int divided) {
-        Set<Integer> used = new HashSet<>();
+        Map<Integer, Integer> used = new HashMap<>();
         for (JobRecord record : records.select(_ -> true)) {
             String name = record.labels().name();
             require(
@@ -99,7 +110,11 @@ final class QueueLedger {
                 dequeued.add(record.number());
             }
             require(
-                    record.isOver() || record.givenGpus().stream().allMatch(gpu -> gpu == divided || used.add(gpu)),
+                    record.isOver()
+                            || record.givenGpus().stream()
+                                    .allMatch(gpu -> gpu == divided
+                                            || used.merge(gpu, 1, Integer::sum)
+                                                    <= record.labels().options().share()),
                     "2: %s is listed on another job's GPU",
                     name);
         }
@@ -137,15 +152,27 @@ final class QueueLedger {
         }
     }
 
+    /** After a job has joined running ones. A colleague who has never had a GPU must not be waiting. */
+    void checkJoin(Job started, List<GpuRequest> waiting) {
+        waiting.stream()
+                .filter(other -> !other.user().equals(started.request.user()))
+                .forEach(other -> require(
+                        !other.user().equals(QueueSimulation.NEWCOMER),
+                        "5: %s keeps a shared GPU from %s",
+                        started.name,
+                        other.program()));
+    }
+
     /** Two submissions that overlap can go in either order. */
     private boolean isLater(Job job, Job other) {
         return jobs.indexOf(job) > jobs.indexOf(other) && other.number != 0 && job.number > other.number;
     }
 
     private int held(String user) {
-        return select(job -> job.process != null && job.request.user().equals(user)).stream()
-                .mapToInt(job -> job.gpus.size())
-                .sum();
+        return (int) select(job -> job.process != null && job.request.user().equals(user)).stream()
+                .flatMap(job -> job.gpus.stream())
+                .distinct()
+                .count();
     }
 
     void checkEnd(NodeJobs records) {

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.QueueOrder;
@@ -55,6 +56,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class QueueSimulation {
     private static final int STEPS = 700;
+
+    /** Submits one job, after the faults. */
+    static final String NEWCOMER = "dana";
+
     private static final int DIVIDED = 2;
     private static final List<Gpu> GPUS = List.of(gpu(0), gpu(1), dividedGpu());
     private static final List<String> USERS = List.of("anna", "ben", "chen");
@@ -66,6 +71,9 @@ final class QueueSimulation {
     private final Random random;
     /** How many messages arrive in a step. */
     private final int speed;
+
+    /** Whether most detached jobs have {@code --share}. */
+    private final boolean hasSharing;
 
     private final Consumer<Supplier<String>> trace;
     private final SimulatedHost host = new SimulatedHost();
@@ -94,6 +102,7 @@ final class QueueSimulation {
         this.trace = trace;
         random = new Random(seed);
         speed = 1 + Math.floorMod(seed, 3);
+        hasSharing = seed % 5 >= 3;
         disk = new SimulatedDisk(random);
         startServer();
     }
@@ -146,14 +155,20 @@ final class QueueSimulation {
         reserved = List.of();
         isInMaintenance = false;
         settle(80);
+        if (hasSharing) {
+            submit(null);
+            settle(2);
+        }
         for (List<Job> running = running(); !running.isEmpty(); running = running()) {
             exit(running.getFirst());
             settle(2);
             List<Job> before = running;
-            running().stream()
-                    .filter(job -> !before.contains(job))
-                    .forEach(
-                            job -> ledger.checkTurn(job, queue.snapshot().line().get()));
+            running().stream().filter(job -> !before.contains(job)).forEach(job -> {
+                ledger.checkTurn(job, queue.snapshot().line().get());
+                if (before.stream().anyMatch(other -> other.process != null && other.gpus.equals(job.gpus))) {
+                    ledger.checkJoin(job, queue.snapshot().line().get());
+                }
+            });
         }
         startServer();
         settle(1);
@@ -303,8 +318,8 @@ final class QueueSimulation {
     }
 
     private void submit(@Nullable Job original) {
-        String user = original == null ? pick(USERS).orElseThrow() : original.request.user();
-        long uid = USERS.indexOf(user);
+        String user = !hasFaults ? NEWCOMER : original == null ? pick(USERS).orElseThrow() : original.request.user();
+        long uid = hasFaults ? USERS.indexOf(user) : USERS.size();
         QueueClient client = original == null && random.nextInt(4) == 0
                 ? QueueClient.command(host.spawn(uid))
                 : QueueClient.runner(uid, null);
@@ -321,6 +336,9 @@ final class QueueSimulation {
                 pick(DIRECTORIES).orElseThrow());
         ledger.jobs.add(job);
         job.original = original;
+        job.share = hasSharing && hasFaults && !client.isCommand() && job.request.count() == 1
+                ? pick(List.of(1, 2, 3, 3, 3, 3)).orElseThrow()
+                : 1;
         boolean waits = original != null || random.nextInt(10) > 0;
         QueueEvent.Replaced replaced = original == null
                 ? null
@@ -362,11 +380,12 @@ final class QueueSimulation {
         }
         long old = replaced == null ? 0 : replaced.number();
         JobLabels labels = JobLabels.of(
-                isCommand ? JobLabels.Starter.RUN : JobLabels.Starter.DETACHED,
-                request.user(),
-                job.name,
-                "",
-                request.count());
+                        isCommand ? JobLabels.Starter.RUN : JobLabels.Starter.DETACHED,
+                        request.user(),
+                        job.name,
+                        "",
+                        request.count())
+                .with(new JobOptions(null, job.share));
         calls.put(++lastCall, onReply);
         apply(new QueueEvent.Submit(
                 lastCall,

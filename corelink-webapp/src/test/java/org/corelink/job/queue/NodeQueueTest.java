@@ -10,7 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult.Cause;
 import org.corelink.job.QueueOrder;
@@ -21,6 +23,7 @@ import org.corelink.job.queue.QueueEffect.Reply;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuInventory;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.Reservations;
@@ -214,5 +217,92 @@ class NodeQueueTest {
             assertThat(queue.gpus(request)).hasSize(count);
         }
         assertThat(queue.records.unfinished()).isOne();
+    }
+
+    private void submitShared(int jobs, int share) {
+        queue.options = new JobOptions(null, share);
+        IntStream.range(0, jobs).forEach(_ -> submit("/sweep", 1));
+    }
+
+    /** The numbers of the jobs on a GPU. */
+    private List<Long> on(int gpu) {
+        pass(2);
+        return queue.snapshot().leases().stream()
+                .filter(lease -> lease.reservation().gpus().contains(gpu))
+                .map(lease -> lease.process().pid())
+                .toList();
+    }
+
+    private void exit(long... numbers) {
+        LongStream.of(numbers).forEach(number -> queue.on(new QueueEvent.Exit(process(number))));
+    }
+
+    @Test
+    void jobsWithTheSameNumberFillAGpuBeforeTheNext() {
+        submitShared(4, 3);
+        submitShared(1, 2);
+        assertThat(on(0)).containsExactly(1L, 2L, 3L);
+        assertThat(on(1)).containsExactly(4L);
+
+        submitShared(1, 3);
+        assertThat(on(1)).as("job 5 is next").containsExactly(4L);
+        exit(4, 2);
+        assertThat(on(1)).containsExactly(5L);
+        assertThat(on(0)).containsExactly(1L, 3L, 6L);
+    }
+
+    @Test
+    void sharedGpuDrainsForAColleagueAndIsFilledAgainInOneTurn() {
+        gpus = GPUS.subList(0, 1);
+        submitShared(9, 3);
+        pass(1);
+        exit(1);
+        assertThat(on(0)).containsExactly(2L, 3L, 4L);
+        for (long pid : List.of(100L, 101L)) {
+            queue.add(
+                    new GpuRequest(
+                            QueueClient.command(process(pid)), "ben", "eval.py", 1, _ -> true, null, uptime, null),
+                    true);
+        }
+
+        exit(2, 3);
+        assertThat(on(0)).containsExactly(4L);
+        exit(4);
+        assertThat(on(0)).containsExactly(100L);
+        exit(100);
+        assertThat(on(0)).containsExactly(5L, 6L, 7L);
+    }
+
+    @Test
+    void jobThatCannotUseASharedGpuDoesNotDrainIt() {
+        queue.add(request(1, gpu -> gpu.index() == 1), "/long", null);
+        queue.add(request(1, gpu -> gpu.index() == 1), "/long", null);
+        submitShared(3, 2);
+        pass(1);
+        exit(3);
+
+        assertThat(on(0)).containsExactly(4L, 5L);
+    }
+
+    @Test
+    void exclusiveGpuTakesOneJob() {
+        Gpu gpu = GPUS.getFirst();
+        GpuInventory card = gpu.inventory();
+        gpus = List.of(new Gpu(
+                new GpuInventory(
+                        0,
+                        "H200",
+                        card.identity(),
+                        143_000,
+                        card.powerLimits(),
+                        card.pcie(),
+                        card.mig(),
+                        GpuInventory.ComputeMode.EXCLUSIVE_PROCESS,
+                        null),
+                gpu.reading(),
+                gpu.condition()));
+        submitShared(3, 3);
+
+        assertThat(on(0)).containsExactly(1L);
     }
 }

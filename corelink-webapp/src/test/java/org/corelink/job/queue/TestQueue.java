@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.QueueOrder;
@@ -31,6 +32,9 @@ final class TestQueue {
 
     final List<Reply> replies = new ArrayList<>();
     boolean isDiskWorking = true;
+
+    /** Those of the next detached jobs. */
+    JobOptions options = JobOptions.NONE;
 
     private final Map<Long, JournalEntry> journal = new TreeMap<>();
     private final JobNumbers numbers = new JobNumbers();
@@ -117,6 +121,7 @@ final class TestQueue {
         long old = replaced == null ? 0 : replaced.number();
         JobLabels labels = JobLabels.of(
                         JobLabels.Starter.DETACHED, request.user(), request.program(), "", request.count())
+                .with(options)
                 .with(new JobLabels.Stored("", true, old == 0 ? "" : "ws1/" + old, "", ""));
         on(new QueueEvent.Submit(
                 0,

@@ -264,7 +264,8 @@ public record PersonalMessages(
     }
 
     private static boolean isWorthTelling(JobStatus job) {
-        boolean isInterrupted = Objects.requireNonNull(job.result()).isLost();
+        boolean isInterrupted = Objects.requireNonNull(job.result()).isLost()
+                || (job.job().isDetached() && job.result().isCutShort());
         return isInterrupted
                 || (job.job().isDetached()
                         && (job.state() == JobState.FAILED || job.hiddenCrash().isPresent()))

@@ -79,7 +79,10 @@ record Sweep(List<JobPart> jobs, Set<String> ids) {
                 .orElseThrow();
         boolean isNews = firstFailure().isPresent()
                 || isLong(jobs.getFirst().record().submitted(), end)
-                || jobs.stream().anyMatch(job -> result(job).isLost() || (isCrashed(job) && isUnwatched(job)));
+                || jobs.stream()
+                        .anyMatch(job -> result(job).isLost()
+                                || result(job).isCutShort()
+                                || (isCrashed(job) && isUnwatched(job)));
         if (!isNews || end.plus(JobBatches.GAP).isAfter(now) || end.isBefore(now.minus(JobTracker.RECENT))) {
             return Optional.empty();
         }
@@ -95,7 +98,16 @@ record Sweep(List<JobPart> jobs, Set<String> ids) {
                 .flatMap(List::stream)
                 .toList();
         String counts = (jobs.size() - others.size()) + " finished" + count(failed, "failed")
-                + count(crashed, "finished with a crash") + count(stopped, "stopped") + count(unknown, "unknown");
+                + count(crashed, "finished with a crash")
+                + count(
+                        stopped.stream()
+                                .filter(job -> !result(job).isCutShort())
+                                .toList(),
+                        "stopped")
+                + count(
+                        stopped.stream().filter(job -> result(job).isCutShort()).toList(),
+                        "stopped by a time limit or preemption")
+                + count(unknown, "unknown");
         String list = causes(failed)
                 + others.stream().limit(MAX_LISTED).map(Sweep::line).collect(Collectors.joining());
         return Optional.of(new PersonalMessages.Personal(

@@ -119,7 +119,10 @@ public record GpuSheet(
             return "";
         }
         return reservation.user() + ": "
-                + node.jobsOn(gpu.index()).map(JobTitle::text).findFirst().orElse(reservation.purpose())
+                + node.jobsOn(gpu.index())
+                        .map(JobTitle::text)
+                        .reduce((one, other) -> one + ", " + other)
+                        .orElse(reservation.purpose())
                 + ", no GPU process yet";
     }
 

@@ -1,0 +1,57 @@
+package org.corelink.job;
+
+import java.time.Duration;
+import org.corelink.shared.text.TypedDuration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What {@code --time} and {@code --share} have asked for.
+ *
+ * @param timeLimit null for none
+ * @param share how many such jobs of its user can have one GPU
+ */
+public record JobOptions(@Nullable Duration timeLimit, int share) {
+    public static final JobOptions NONE = new JobOptions(null, 1);
+
+    static final int MAX_SHARE = 32;
+    static final Duration MAX_TIME = Duration.ofDays(365);
+
+    /** Empty texts are the defaults. Throws an {@link IllegalArgumentException} with a message for the user. */
+    public static JobOptions parse(String time, String share) {
+        if (!share.isEmpty() && !(share.matches("0?[1-9][0-9]?") && Integer.parseInt(share) <= MAX_SHARE)) {
+            throw new IllegalArgumentException(
+                    "--share takes the number of jobs for one GPU, from 1 to " + MAX_SHARE + ", such as --share 4.");
+        }
+        return of(
+                time.matches("(?i)|none|unlimited|infinite") ? null : parseTime(time.strip()),
+                share.isEmpty() ? 1 : Integer.parseInt(share));
+    }
+
+    static JobOptions of(@Nullable Duration timeLimit, int share) {
+        return timeLimit == null && share == 1 ? NONE : new JobOptions(timeLimit, share);
+    }
+
+    private static Duration parseTime(String text) {
+        Duration time = text.matches("[0-9]{1,12}s")
+                ? Duration.ofSeconds(Long.parseLong(text.replace("s", "")))
+                : TypedDuration.parse(text)
+                        .orElseThrow(() -> new IllegalArgumentException((text.matches("[0-9][0-9:-]{0,20}")
+                                        ? "--time " + text + " can be read in several ways. Add units"
+                                        : "--time needs a duration")
+                                + ", such as 90m, 8h, 1h30m or 2d, or write it as 01:30:00."));
+        if (time.isZero() || time.compareTo(MAX_TIME) > 0) {
+            throw new IllegalArgumentException("--time must be between 1 second and " + MAX_TIME.toDays()
+                    + " days. For no limit, write --time none.");
+        }
+        return time;
+    }
+
+    public boolean isShared() {
+        return share > 1;
+    }
+
+    /** Null without a limit. */
+    public @Nullable Long limitSeconds() {
+        return timeLimit == null ? null : (Long) timeLimit.toSeconds();
+    }
+}
