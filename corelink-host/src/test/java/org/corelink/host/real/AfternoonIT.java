@@ -49,7 +49,9 @@ class AfternoonIT {
     }
 
     private static List<String> ids(RealHost host, String search) throws IOException {
-        return host.runAs("anna", "corelink jobs -q " + search).lines().toList();
+        return host.runAs("anna", "corelink jobs -q " + search + " 2>/dev/null")
+                .lines()
+                .toList();
     }
 
     /** Sends the form of the sweep's button. */
@@ -106,7 +108,8 @@ class AfternoonIT {
             await(() -> assertThat(ids(ws1, "queued")).containsExactly(other));
 
             List<String> outOfMemory = ids(ws1, "out of GPU memory");
-            List<String> reruns = ws1.runAs("anna", "touch thesis/mended; corelink rerun --yes --json cause:oom")
+            List<String> reruns = ws1.runAs(
+                            "anna", "touch thesis/mended; corelink rerun --yes --json cause:oom 2>/dev/null")
                     .lines()
                     .toList();
             assertThat(reruns)

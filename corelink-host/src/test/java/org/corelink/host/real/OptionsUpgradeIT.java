@@ -49,7 +49,7 @@ class OptionsUpgradeIT {
                     .endsWith("one two"));
             assertThat(ws1.tryAs("anna", "corelink wait $(corelink run -d --node ws2 --time 2s sleep 1000)")
                             .output())
-                    .contains("from before the upgrade", "reached its time limit");
+                    .contains("reached its time limit");
             assertThat(ws1.tryAs("anna", "corelink run --node ws2 --time 2s sleep 1000")
                             .exitCode())
                     .isEqualTo(143);

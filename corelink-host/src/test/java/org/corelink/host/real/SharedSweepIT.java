@@ -92,7 +92,7 @@ class SharedSweepIT {
                     .hasSize(35);
             assertThat(host.runAs("anna", "ls checkpoint*").lines()).containsExactly("checkpoint1", "checkpoint2");
             assertThat(host.runAs("anna", "corelink jobs failed")).contains("3 finished", "--share 2", "time limit: 1");
-            assertThat(host.runAs("anna", "corelink wait $(corelink rerun --yes failed --args --batch 16)")
+            assertThat(host.runAs("anna", "corelink wait $(corelink rerun --yes failed --args --batch 16 2>/dev/null)")
                             .lines())
                     .hasSize(3);
             host.runAs("ben", "corelink wait " + colleague);

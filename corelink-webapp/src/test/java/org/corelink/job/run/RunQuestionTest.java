@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import org.corelink.job.JobOptions;
 import org.corelink.shared.text.PeriodEnd;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,8 @@ class RunQuestionTest {
                         "Übung?.py",
                         ZoneOffset.ofHours(2).getRules(),
                         RunQuestion.Submission.NONE,
-                        null));
+                        null,
+                        JobOptions.NONE));
     }
 
     /** It has waited since before an update of this host. */
@@ -58,7 +60,8 @@ class RunQuestionTest {
                         "",
                         ZoneOffset.of("-0330").getRules(),
                         RunQuestion.Submission.NONE,
-                        null));
+                        null,
+                        JobOptions.NONE));
         assertThat(question.since(Duration.ofMinutes(10))).isEqualTo(Duration.ofMinutes(9));
     }
 
