@@ -202,6 +202,7 @@ class JobEndingIT extends SharedQueueHost {
                         rerun.formatted(id + " -n 2 --search '' --env A=2 --env 'B=$x y' --args --port 1 '' --yes")))
                 .isEqualTo("2|$x y|0,1|x|--port|1||--yes\n0");
         assertThat(node.as(ANNA, rerun.formatted(id))).isEqualTo("1||1|x\n0");
+        assertThat(node.as(ANNA, "corelink rerun " + id + " --args --json")).contains("--json follows --args");
         assertThat(node.as(ANNA, "corelink rerun --yes changed -n 2"))
                 .contains("None of your jobs", "--gpus 2")
                 .endsWith("\n1");

@@ -32,7 +32,7 @@ public record JobOptions(@Nullable Duration timeLimit, int share) {
     }
 
     private static Duration parseTime(String text) {
-        Duration time = text.matches("[0-9]{1,12}s")
+        Duration time = text.matches("0|[0-9]{1,12}s")
                 ? Duration.ofSeconds(Long.parseLong(text.replace("s", "")))
                 : TypedDuration.parse(text)
                         .orElseThrow(() -> new IllegalArgumentException((text.matches("[0-9][0-9:-]{0,20}")

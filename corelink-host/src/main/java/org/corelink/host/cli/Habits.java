@@ -100,6 +100,7 @@ final class Habits {
                     case "-a", "--array", "--after", "--dependency" ->
                         "For several jobs, call 'corelink run -d' in a loop. To start after another job, use 'corelink"
                                 + " wait' first.";
+                    case "--shared" -> "To put several jobs on one GPU, use -d --share 4.";
                     case "-l", "--label" -> "To name the job, use --name.";
                     default -> null;
                 });

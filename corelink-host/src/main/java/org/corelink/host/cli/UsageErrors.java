@@ -137,7 +137,7 @@ final class UsageErrors {
                 + nearest(name(word), names)
                         .filter(near -> !List.of("force", "merge").contains(near))
                         .map(near -> " Did you mean --" + near + "?")
-                        .orElse("");
+                        .orElse(command == Subcommand.RERUN ? " To pass it to the job, put --args in front." : "");
     }
 
     /** {@code port} for {@code --port=8443}. */

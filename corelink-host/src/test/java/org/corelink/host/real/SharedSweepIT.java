@@ -32,7 +32,7 @@ class SharedSweepIT {
         signal.signal(signal.SIGTERM, save)
         note("+"); atexit.register(note, "-"); use(gpu)
         if args.seed in (3, 4, 20) and args.batch > 16: raise RuntimeError("CUDA out of memory.")
-        time.sleep(1000 if args.seed in (1, 2) else 8 + args.seed % 5)
+        time.sleep(1000 if args.seed in (1, 2) else 25 + args.seed % 5)
         """;
 
     private static final String PYTHON =
@@ -73,7 +73,7 @@ class SharedSweepIT {
             String ids = host.runAs(
                             "anna",
                             PYTHON
-                                    + "for seed in {1..40}; do corelink run -d --share 4 --time 70s python train.py"
+                                    + "for seed in {1..40}; do corelink run -d --share 4 --time 100s python train.py"
                                     + " --seed $seed; done")
                     .replace('\n', ' ');
             await(() -> assertThat(host.runAs("ben", "script -qec 'stty cols 200; corelink nodes' /dev/null"))
@@ -98,6 +98,7 @@ class SharedSweepIT {
             host.runAs("ben", "corelink wait " + colleague);
             checkLedger(host.run("cat /srv/ledger").lines().toList());
 
+            // Usage is sampled once a minute, which is why the jobs aren't shorter.
             double available = 2 * Duration.between(start, Instant.now()).toSeconds() / 3_600.0;
             await(Duration.ofMinutes(3), () -> assertThat(gpuHours(host)).isBetween(available / 3, available));
         }

@@ -2,6 +2,7 @@ package org.corelink.cluster.search;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -20,7 +21,7 @@ public final class JobCauses {
                             "disk full",
                             "(?:shared memory|/dev/shm) full",
                             "port in use",
-                            "time limit",
+                            "(?:reached its )?time limit",
                             "preempted",
                             "killed(?: through corelink)?",
                             "exit code [0-9]{1,3}",
@@ -30,11 +31,13 @@ public final class JobCauses {
                     .replace(" ", "[ -]")
             + ")(?![^\\s\")])");
 
+    private static final Map<String, String> ALIASES = Map.of("oom", "out of memory", "timeout", "time limit");
+
     private JobCauses() {}
 
     /** The jobs with a cause that has all these words. */
     static Predicate<SearchedJob> matching(String text) {
-        List<String> wanted = words(text.equalsIgnoreCase("oom") ? "out of memory" : text);
+        List<String> wanted = words(ALIASES.getOrDefault(text.toLowerCase(Locale.ROOT), text));
         return job ->
                 !wanted.isEmpty() && job.causes().anyMatch(cause -> words(cause).containsAll(wanted));
     }

@@ -12,6 +12,7 @@ import org.corelink.cluster.Quantity;
 import org.corelink.cluster.search.JobQuery;
 import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
+import org.corelink.job.JobResult;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
@@ -155,7 +156,10 @@ public final class JobTable {
                 ? entry.detail().replaceAll("^Result: |\\.$", "")
                 : status.failureCause()
                         .map(FailureCause::describe)
-                        .orElse(status.result().describe());
+                        .orElse(
+                                status.result().cause() == JobResult.Cause.TIME_LIMIT
+                                        ? "time limit"
+                                        : status.result().describe());
     }
 
     /** In a terminal, a job that is over only has one for what its state and cause don't say. */

@@ -31,6 +31,12 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
     private static final Pattern GPU_COUNT = Pattern.compile("(.*?)(?<!\\S)-n ?([0-9]{1,3})(?!\\S)(.*+)");
 
     public LocalReply run() throws CommandException {
+        ClientSteps warnings = new ClientSteps();
+        RerunChange.warning(arguments).ifPresent(warnings::warn);
+        return warnings.before(select());
+    }
+
+    private LocalReply select() throws CommandException {
         RerunChange change = RerunChange.of(arguments);
         List<String> words = arguments.words();
         if (arguments.get(JobSyntax.NODE).filter(String::isBlank).isPresent()) {

@@ -1,6 +1,7 @@
 package org.corelink.job.command;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.Query.QueryResult;
@@ -64,6 +65,16 @@ record RerunChange(List<String> options) {
             throw CommandException.usage(String.valueOf(e.getMessage()));
         }
         return new RerunChange(options);
+    }
+
+    /** The job may have such an option too, so it isn't refused. */
+    static Optional<String> warning(CommandArguments given) {
+        return given.values(ARGS).stream()
+                .filter(word -> word.startsWith("--")
+                        && JobSyntax.RERUN.option(word.split("=", 2)[0]).isPresent())
+                .findFirst()
+                .map(word -> "Warning: " + word
+                        + " follows --args, so it goes to the job. If it's meant for corelink, put it before --args.");
     }
 
     private static void require(boolean isValid, String message) throws CommandException {

@@ -272,7 +272,7 @@ public final class JobEntries {
         return job.deadline()
                 .map(end -> Duration.between(now, end))
                 .map(left -> left.isNegative()
-                        ? "It has reached its time limit."
+                        ? "It has reached its time limit, and is being stopped."
                         : "Time left: " + (left.toMinutes() == 0 ? "under a minute" : JobCells.duration(left)) + ".")
                 .orElse("");
     }
