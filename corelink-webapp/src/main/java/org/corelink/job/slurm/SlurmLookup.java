@@ -45,6 +45,9 @@ public final class SlurmLookup {
     /** {@code lib/slurm-submit} gives its jobs this comment, followed by the ID of the job that they repeat. */
     private static final String COMMENT = "corelink-job:";
 
+    /** The comment of a job without {@code -d}. */
+    private static final String FOREGROUND = "corelink-run";
+
     /** The path of their script ends with this and their sweep's ID. Nodes of 0.03.1 would misread a longer comment. */
     private static final String SWEEP = "/sweep-";
 
@@ -213,6 +216,7 @@ public final class SlurmLookup {
         return unrecorded(rows().values().stream()
                 .filter(row -> !wasRefused(row))
                 .filter(row -> isOwn(row)
+                        || row.comment().equals(FOREGROUND)
                         || (isEngine()
                                 && row.gpus() > 0
                                 && (row.status().isWaiting() || !records().containsKey(row.id()))))
