@@ -147,8 +147,10 @@ public final class TerminalFeature implements Feature {
         Instant listed = ClientSteps.since(arguments)
                 .map(since -> Collections.max(List.of(since, now.minusSeconds(1))))
                 .orElse(now);
-        return JobLookup.of(
+        JobLookup jobs = JobLookup.of(
                 sources.jobs().get(), sources.snapshots().get().view(), request.caller(), sources.slurm(), listed);
+        jobs.slurm().useHistory(request.slurmHistory());
+        return jobs;
     }
 
     private LocalReply models(LocalRequest request, CommandArguments arguments) {

@@ -285,6 +285,55 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
                 });
     }
 
+    /** Adds the steps for a job of Slurm that use the caller's own files. */
+    @FunctionalInterface
+    interface FileSteps {
+        void add(JobId inSlurm, JobRecord record, ClientSteps steps);
+    }
+
+    /** Forwards a command for those jobs that Slurm has run for the caller on other nodes, and returns the rest. A shared home can replace SSH. */
+    List<JobId> forwardOrUseFiles(
+            List<JobId> ids,
+            CommandSyntax command,
+            Function<List<JobId>, List<String>> arguments,
+            FileSteps files,
+            ClientSteps steps) {
+        Map<JobId, JobRecord> own = records(
+                ids.stream().filter(id -> !isHere(id) && !id.isInSlurm()).toList());
+        own.values()
+                .removeIf(record -> !record.labels().isHandedToSlurm()
+                        || !record.labels().user().equals(caller.user())
+                        || !SlurmRow.ID.matcher(record.labels().slurmJob()).matches());
+        ids.stream()
+                .filter(own::containsKey)
+                .collect(Collectors.groupingBy(JobId::node, LinkedHashMap::new, Collectors.toList()))
+                .forEach((node, ofNode) -> {
+                    Map<JobId, JobRecord> inSlurm = new LinkedHashMap<>();
+                    ofNode.stream()
+                            .map(id -> Objects.requireNonNull(own.get(id)))
+                            .forEach(record ->
+                                    inSlurm.put(JobId.inSlurm(record.labels().slurmJob()), record));
+                    ClientSteps otherwise = new ClientSteps();
+                    inSlurm.forEach((id, record) -> files.add(id, record, otherwise));
+                    steps.findFiles(
+                            inSlurm.keySet().stream().map(JobId::slurmJob).toList());
+                    try {
+                        steps.forward(NodeNames.find(view, node.value()), command.verb(), arguments.apply(ofNode));
+                    } catch (CommandException e) {
+                        // A client without a history can be too old for the step, and would report nothing.
+                        if (slurm.hasHistory()) {
+                            steps.unreachable(e);
+                        } else {
+                            steps.findFiles(List.of())
+                                    .warn(String.valueOf(e.getMessage()))
+                                    .exitCode(e.code());
+                        }
+                    }
+                    steps.orUseFiles(otherwise);
+                });
+        return ids.stream().filter(id -> !own.containsKey(id)).toList();
+    }
+
     public boolean isHere(JobId id) {
         return view.node(id.node()).filter(NodeView::self).isPresent();
     }

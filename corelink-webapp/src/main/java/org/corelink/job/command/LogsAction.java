@@ -55,9 +55,14 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
             return withoutRecord(id, lines.orElse("+1"), passed);
         }
         if (!jobs.isHere(id) && !arguments.has(CommandSyntax.FORWARDED)) {
-            return new ClientSteps()
-                    .forward(jobs.view().node(id.node()).orElseThrow(), JobSyntax.LOGS.verb(), passed)
-                    .reply();
+            ClientSteps steps = new ClientSteps();
+            JobLookup.FileSteps files = (job, record, local) -> local.fromJobFile(
+                    "log", job.slurmJob(), JobLookup.noJobFile(job), mode(!record.isOver()), lines.orElse("+1"));
+            if (!jobs.forwardOrUseFiles(ids, JobSyntax.LOGS, this::passOn, files, steps)
+                    .isEmpty()) {
+                steps.forward(jobs.view().node(id.node()).orElseThrow(), JobSyntax.LOGS.verb(), passed);
+            }
+            return steps.reply();
         }
         jobs.requireOwnNode(ids);
         JobRecord record = jobs.require(id);
@@ -179,9 +184,13 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         CommandException missing = record == null
                 ? jobs.unknownToSlurm(id)
                 : record.labels().stored() == null ? noLog(id, record) : JobLookup.noJobFile(id);
-        String mode = arguments.has(CommandSyntax.JSON)
+        return steps.fromJobFile("log", id.slurmJob(), missing, mode(record != null && !record.isOver()), lines)
+                .reply();
+    }
+
+    private String mode(boolean isActive) {
+        return arguments.has(CommandSyntax.JSON)
                 ? "json"
-                : follows && record != null && !record.isOver() ? "follow" : "text";
-        return steps.fromJobFile("log", id.slurmJob(), missing, mode, lines).reply();
+                : isActive && arguments.has(JobSyntax.FOLLOW) ? "follow" : "text";
     }
 }

@@ -104,7 +104,16 @@ public record JobList(
             return this;
         }
         Set<String> ids = jobs.stream().map(job -> job.status().job().jobId()).collect(Collectors.toSet());
+        Set<String> detached = jobs.stream()
+                .flatMap(job -> job.status().job().parts().stream())
+                .map(part -> part.record().labels())
+                .filter(JobLabels::isHandedToSlurm)
+                .map(JobLabels::slurmJob)
+                .collect(Collectors.toSet());
         Stream<JobEntry> others = entries.stream()
+                .filter(entry -> entry.status() == null
+                        || entry.status().job().stored() != null
+                        || !detached.contains(entry.status().job().jobId()))
                 .filter(entry ->
                         entry.state() != State.ALLOCATED || !ids.contains(LegacyText.slurmJobId(entry.name())));
         return new JobList(

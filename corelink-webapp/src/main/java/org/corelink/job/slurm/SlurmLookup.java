@@ -43,13 +43,13 @@ import org.jspecify.annotations.Nullable;
 @Impure
 public final class SlurmLookup {
     /** {@code lib/slurm-submit} gives its jobs this comment, followed by the ID of the job that they repeat. */
-    private static final String COMMENT = "corelink-job:";
+    static final String COMMENT = "corelink-job:";
 
     /** The comment of a job without {@code -d}. */
     private static final String FOREGROUND = "corelink-run";
 
     /** The path of their script ends with this and their sweep's ID. Nodes of 0.03.1 would misread a longer comment. */
-    private static final String SWEEP = "/sweep-";
+    static final String SWEEP = "/sweep-";
 
     /** A record of another node arrives within this time. */
     public static final Duration RECORD_DELAY = Duration.ofSeconds(3);
@@ -67,6 +67,7 @@ public final class SlurmLookup {
     private @Nullable Map<String, JobPart> records;
     private @Nullable Map<String, String> reruns;
     private String accountingFailure = "";
+    private SlurmHistory history = new SlurmHistory(Map.of(), Map.of());
 
     /**
      * Who asks.
@@ -114,6 +115,20 @@ public final class SlurmLookup {
     public SlurmLookup withNewRecords() {
         records = null;
         return this;
+    }
+
+    /** Adds the reader's own jobs, as their command has sent them. See {@link SlurmHistory}. */
+    public void useHistory(String text) {
+        history = SlurmHistory.parse(text, Objects.requireNonNull(reader.user));
+    }
+
+    public boolean hasHistory() {
+        return !history.rows().isEmpty();
+    }
+
+    /** The reader's latest rerun of a job, also if the job's node wasn't told of it; empty for none. */
+    public String rerunAs(String id) {
+        return history.reruns().getOrDefault(id, "");
     }
 
     public boolean isPresent() {
@@ -183,18 +198,39 @@ public final class SlurmLookup {
 
     /** The best that is known about a job; empty if Slurm has forgotten it, never had it, or can't be asked. */
     public Optional<JobPart> find(String id) {
-        JobPart part = records().get(id);
+        JobPart part = Optional.ofNullable(records().get(id))
+                .filter(found -> !hasMissedStart(found.record()))
+                .orElse(null);
         if (part != null && !part.record().isOver() && !part.record().isUnusedAllocation()) {
             return Optional.of(part);
         }
         SlurmRow row = rows().get(id);
         if (row == null) {
-            return Optional.ofNullable(part).or(() -> accounted.computeIfAbsent(id, this::account));
+            return Optional.ofNullable(part)
+                    .or(() -> remembered(id).map(this::toPart))
+                    .or(() -> accounted.computeIfAbsent(id, this::account));
         }
         // Slurm's numbers start again if its state is deleted.
         boolean isSameJob = part != null
                 && !part.record().begin().isBefore(row.status().submitted().minus(JobResult.REACTION));
         return Optional.of(isSameJob && row.status().isOver() ? part : toPart(row));
+    }
+
+    /** A server that was down at a job's start only records its allocation, without the files. */
+    private boolean hasMissedStart(JobRecord record) {
+        SlurmRow row = history.rows().get(record.labels().slurmJob());
+        return row != null
+                && record.labels().stored() == null
+                && record.labels().user().equals(row.user())
+                && (row.status().end() == null
+                        || !record.begin().isAfter(row.status().end()));
+    }
+
+    /** Without Slurm's list, a job that has noted no end may still be running. */
+    private Optional<SlurmRow> remembered(String id) {
+        return Optional.ofNullable(history.rows().get(id))
+                .filter(row -> row.status().end() != null
+                        || (isPresent && snapshot().failure().isEmpty()));
     }
 
     /** The database has its own rules of privacy, so only owners get its rows. */
@@ -213,7 +249,10 @@ public final class SlurmLookup {
 
     /** The rows that a list of jobs gets besides its records. Without {@code queue = slurm}, those are only CoreLink's own jobs. */
     public List<Unrecorded> unrecorded() {
-        return unrecorded(rows().values().stream()
+        Stream<SlurmRow> forgotten = history.rows().keySet().stream()
+                .filter(id -> !rows().containsKey(id))
+                .flatMap(id -> remembered(id).stream());
+        return unrecorded(Stream.concat(rows().values().stream(), forgotten)
                 .filter(row -> !wasRefused(row))
                 .filter(row -> isOwn(row)
                         || row.comment().equals(FOREGROUND)
@@ -288,7 +327,7 @@ public final class SlurmLookup {
         return row.comment().startsWith(COMMENT);
     }
 
-    /** Slurm forgets a job before its rerun, so its list has all links. */
+    /** Slurm forgets a job before its rerun, so its list has the links of all jobs in it. */
     private JobLabels.Stored stored(SlurmRow row) {
         if (reruns == null) {
             reruns = rows().values().stream()
@@ -302,7 +341,7 @@ public final class SlurmLookup {
                 "",
                 true,
                 row.comment().substring(COMMENT.length()),
-                reruns.getOrDefault(row.user() + COMMENT + JobPart.slurmId(row.id()), ""),
+                reruns.getOrDefault(row.user() + COMMENT + JobPart.slurmId(row.id()), rerunAs(row.id())),
                 row.script().contains(SWEEP)
                         ? row.script().substring(row.script().lastIndexOf(SWEEP) + SWEEP.length())
                         : "");

@@ -140,6 +140,29 @@ public final class ClientSteps {
                         arguments.stream()));
     }
 
+    /** If the caller has the files of all these Slurm jobs, it's no error that their node can't be reached. {@link #orUseFiles} must follow. */
+    public ClientSteps findFiles(List<String> slurmJobs) {
+        return add("slurm-files", slurmJobs.stream());
+    }
+
+    /** Stands in for a {@link #forward} that can't be tried. */
+    public ClientSteps unreachable(CommandException reason) {
+        return add(
+                "unreachable",
+                Stream.of(
+                        reason.code(),
+                        PrintableText.clean(String.valueOf(reason.getMessage()), LocalConnection.MAX_FIELD_BYTES)));
+    }
+
+    /** Takes these steps if the node wasn't reached, and {@link #findFiles} has found the files. */
+    public ClientSteps orUseFiles(ClientSteps steps) {
+        steps.text
+                .toString()
+                .lines()
+                .forEach(step -> text.append("otherwise\u001f").append(step).append('\n'));
+        return findFiles(List.of());
+    }
+
     /** Replaces the output of the last {@link #forward} if that couldn't start its command. */
     public ClientSteps orPrint(List<String> lines) {
         lines.forEach(line -> add("fallback", Stream.of(line)));
