@@ -83,6 +83,7 @@ prepare() {
         ansible) need_packages ansible-core python3-apt ;;
         bullseye) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES" ;;
         trixie) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES rust-coreutils" ;;
+        trixie-slurm) need_debian "$ROOT/target/$1.tar" trixie "$HOST_PACKAGES slurmctld slurmd slurm-client munge" ;;
         forky) need_debian "$ROOT/target/$1.tar" "$1" "$HOST_PACKAGES rust-coreutils sudo-rs openssh-client git $JDK_PACKAGE" ;;
         debian) need_debian "$ROOT/target/debian-base.tar" stable libpam-modules ;;
         docker) need_command docker.io docker && need_command docker.io dockerd && prepare debian ;;

@@ -55,14 +55,18 @@ final class Slurm {
     /**
      * Restarts the daemons with other settings, and returns when the node is idle. Cancel all jobs first.
      *
-     * @param settings more lines for slurm.conf
+     * @param settings more lines for slurm.conf, or replacements
      */
     void restart(boolean constrainDevices, String... settings) throws IOException {
         String version = host.run("[ -e /sys/fs/cgroup/cgroup.controllers ] && echo v2 || echo v1");
         host.write(
                 "/etc/slurm/cgroup.conf",
                 "CgroupPlugin=cgroup/%s\nConstrainDevices=%s\n".formatted(version, constrainDevices ? "yes" : "no"));
-        host.write("/etc/slurm/slurm.conf", SETTINGS.replace("HOST", host.name()) + String.join("\n", settings) + "\n");
+        String usual = SETTINGS.replace("HOST", host.name());
+        for (String setting : settings) {
+            usual = usual.replaceAll("(?m)^(?!NodeName|PartitionName)" + setting.split("=", 2)[0] + "=.*\n", "");
+        }
+        host.write("/etc/slurm/slurm.conf", usual + String.join("\n", settings) + "\n");
         host.run("systemctl stop slurmd slurmctld; systemctl start slurmctld slurmd");
         await(() -> assertThat(host.run("sinfo --noheader --format=%T"))
                 .as("%s", host.journal("slurm*"))

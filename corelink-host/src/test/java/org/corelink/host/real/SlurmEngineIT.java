@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** CoreLink's commands with {@code queue = slurm}, on one host without an accounting database. */
 @RealPrograms("slurm")
@@ -143,6 +144,130 @@ class SlurmEngineIT {
                 .allMatch(job -> job.path("state").asText().equals("stopped"));
     }
 
+    /** The output of a job that succeeds. */
+    private static String output(String run, boolean isDetached, String arguments) throws IOException {
+        return anna(
+                isDetached
+                        ? "id=$(" + run + " -d " + arguments + "); corelink wait $id >/dev/null; corelink logs $id"
+                        : run + " " + arguments);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyAScriptsOwnStepsHaveRanks(boolean isDetached) throws IOException {
+        host.write("/home/anna/ranks.sh", """
+            #SBATCH --time=5
+            #SBATCH --gres=gpu:2
+            echo "alone[$SLURM_PROCID$SLURM_LOCALID$SLURM_NODEID$SLURM_NTASKS$SLURM_STEP_ID]"
+            timeout 30 srun -n 2 sh -c 'echo rank $SLURM_PROCID of $SLURM_NTASKS on $CUDA_VISIBLE_DEVICES'
+            """);
+
+        assertThat(output("corelink run", isDetached, "-n 2 SBATCH_CPUS_PER_GPU=1 sh ranks.sh"))
+                .contains("alone[]", "rank 0 of 2 on 0,1", "rank 1 of 2 on 0,1")
+                .containsOnlyOnce("#SBATCH lines");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void requestsReachSlurm(boolean isDetached) throws IOException {
+        String run = "SBATCH_TIMELIMIT=9 SBATCH_CPUS_PER_GPU=3 SBATCH_SIGNAL=B:USR1@10 corelink run";
+        String show = " sh -c 'squeue -h -j $SLURM_JOB_ID -o \"[%l %C]\"'";
+
+        assertThat(output(run, isDetached, "--export none" + show)).contains("[9:00 3]");
+        assertThat(output(run, isDetached, "SBATCH_TIMELIMIT=5" + show)).contains("[5:00 3]");
+        assertThat(output(run, isDetached, "--time 8h" + show)).contains("[8:00:00 3]");
+    }
+
+    @Test
+    void rerunsTakeChangesWhileQueuedAndAfterTheEnd() throws IOException {
+        host.write("/home/anna/show.sh", "echo $A $* $CUDA_VISIBLE_DEVICES $(squeue -h -j $SLURM_JOB_ID -o %l)\n");
+        String holder = occupyAll();
+        String id = anna(
+                "corelink rerun $(corelink run -d sh show.sh) --env A=1 --time 2h --num-gpus 2 --args x 2>/dev/null");
+        assertThat(anna("scontrol write batch_script " + id.replace("slurm/", "")
+                        + " - | sed '1,/end of job/d; /end of job/d' | base64 -d | tr '\\0' '\\n'"))
+                .as("the job for a node of 0.03.1")
+                .contains("\ngpus=2")
+                .doesNotContain("\ntime=");
+        host.run("scancel " + holder);
+
+        assertThat(anna("corelink wait " + id + "; corelink logs " + id)).endsWith("1 x 0,1 2:00:00");
+        String again = anna("corelink rerun " + id + " --env A=2 --args y");
+        assertThat(anna("corelink wait " + again + "; corelink logs " + again)).endsWith("2 x y 0,1 2:00:00");
+    }
+
+    @Test
+    void aLoopIsOneSweepBeforeAndAfterItsStart() throws IOException {
+        String holder = occupyAll();
+        String ids = anna("for i in 1 2 3; do corelink run -d -- echo $i; done | xargs");
+        List<String> pending =
+                RealHost.JSON.readTree(anna("corelink jobs --json " + ids)).findValuesAsText("sweep");
+        host.run("scancel " + holder);
+        anna("corelink wait " + ids);
+
+        assertThat(pending).hasSize(3).containsOnly(pending.getFirst()).doesNotContain("", "null");
+        assertThat(RealHost.JSON.readTree(anna("corelink jobs --json " + ids)).findValuesAsText("sweep"))
+                .isEqualTo(pending);
+    }
+
+    @Test
+    void foregroundJobsAreKilledByNameOrIdBeforeTheyUseAGpu() throws IOException {
+        for (String name : List.of("loading", "parsing")) {
+            host.spawn("anna", "corelink run --name " + name + " -- sleep 600");
+        }
+        await(() -> assertThat(host.rows("free", "node")).hasSize(2));
+        await(() -> assertThat(anna("corelink jobs -q mine running").lines()).hasSize(2));
+
+        assertThat(anna("corelink kill --yes name=loading")).containsPattern("Killed slurm/[0-9]+ \\(loading\\)");
+        assertThat(anna("corelink kill $(corelink jobs -q parsing)"))
+                .containsPattern("Killed slurm/[0-9]+ \\(parsing\\)");
+    }
+
+    @Test
+    void forcedKillsLeaveNothingWithoutCgroups() throws IOException {
+        slurm.restart(false, "ProctrackType=proctrack/linuxproc", "TaskPlugin=task/none", "KillWait=300");
+        try {
+            String deaf = "'(trap \"\" TERM; exec sleep 70%d) & wait'";
+            String detached = anna("corelink run -d -- sh -c 'trap \"\" TERM; setsid -f sleep 701; env -i sleep 702'");
+            String plain = slurm.sbatch("anna", "--gres=gpu:1 --wrap " + deaf.formatted(3));
+            host.spawn("anna", "corelink run --name deaf -- sh -c " + deaf.formatted(4));
+            String left = "pgrep -afx 'sleep 70.' || true";
+            await(() -> assertThat(host.run(left).lines()).hasSize(4));
+
+            assertThat(anna("corelink kill --force " + detached + " slurm/" + plain + " $(corelink jobs -q deaf)")
+                            .lines())
+                    .hasSize(3)
+                    .allMatch(line -> line.startsWith("Killed slurm/"));
+            await(Duration.ofSeconds(15), () -> assertThat(host.run(left)).isEmpty());
+        } finally {
+            slurm.cancelAll();
+            slurm.restart(true);
+        }
+    }
+
+    @Test
+    void aMissingServerDelaysNoJobAndLosesNoRerun() throws IOException {
+        String holder = occupyAll();
+        String quick = anna("corelink run -d -- true");
+        String slow =
+                anna("corelink run -d --name missed -- sh -c 'until [ -e back ]; do sleep 1; done; echo late; exit 3'");
+        try {
+            host.run("systemctl stop corelink; scancel " + holder);
+            await(
+                    Duration.ofSeconds(25),
+                    () -> assertThat(host.run("squeue -h -t all -o %T -j " + quick.replace("slurm/", "")))
+                            .isEqualTo("COMPLETED"));
+        } finally {
+            host.restartCoreLink();
+        }
+        await(() -> assertThat(host.rows("free", "node")).hasSize(3));
+        assertThat(tryAnna("touch back; corelink wait " + slow).exitCode()).isEqualTo(3);
+
+        await(() -> assertThat(anna("corelink jobs -q failed missed")).isEqualTo(slow));
+        assertThat(anna("corelink logs " + slow)).endsWith("late");
+        assertThat(anna("corelink rerun --yes failed missed")).startsWith("slurm/");
+    }
+
     @Test
     void aMissingDirectoryFailsTheJob() throws IOException {
         String holder = occupyAll();
@@ -165,6 +290,14 @@ class SlurmEngineIT {
         corelink run --node any -n 5 true               | 6 | 5 GPUs
         SBATCH_PARTITION=none corelink run -d true      | 4 | Invalid partition name
         SBATCH_PARTITION=none corelink run true         | 4 | Invalid partition name
+        SBATCH_ARRAY_INX=1-3 corelink run true          | 2 | SBATCH_ARRAY_INX
+        corelink run -d SBATCH_TIME=5 true              | 2 | SBATCH_TIME can't
+        corelink run SBATCH_GRES=gpu:2 true             | 2 | use -n
+        SBATCH_TIMELIMIT=8h corelink run -d true        | 2 | --time 8h
+        corelink run SBATCH_TIMELIMIT=8h true           | 2 | --time 8h
+        corelink run -d SBATCH_MEM_PER_NODE=lots true   | 2 | Invalid --mem
+        corelink run SBATCH_MEM_PER_NODE=lots true      | 2 | Invalid --mem
+        corelink run -d --share 2 true                  | 2 | --share
         corelink reserve 2 --for 90m                    | 1 | salloc --gres=gpu:2 --time=90
         corelink wait slurm/99999                       | 2 | doesn't list job 99999
         corelink kill slurm/99999                       | 2 | doesn't list job 99999
@@ -227,6 +360,7 @@ class SlurmEngineIT {
                     .isEqualTo(new Result(125, cancelled + " ended: result unknown"));
             assertThat(tryAnna("corelink wait " + unrecorded + " " + recorded).exitCode())
                     .isEqualTo(9);
+            assertThat(anna("corelink jobs -q failed").lines()).containsOnlyOnce(recorded, unrecorded);
             assertThat(anna("corelink logs " + unrecorded))
                     .contains("hasn't recorded this job")
                     .endsWith("alone");

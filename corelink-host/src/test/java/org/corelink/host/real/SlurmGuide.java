@@ -37,13 +37,20 @@ final class SlurmGuide {
             assertThat(cached.split(" +", -1))
                     .contains(command.replace("sudo apt install ", "").split(" ", -1));
         }
+        for (RealHost host : hosts) {
+            host.install("slurm");
+        }
+        prepare();
+    }
+
+    /** Adds what the guide takes for granted. */
+    void prepare() throws IOException {
         String names = hosts.stream()
                 .map(host -> host.address() + " " + host.name() + "\n")
                 .collect(Collectors.joining());
         for (RealHost host : hosts) {
             host.write("/etc/sudoers.d/test", ADMIN + " ALL=(ALL) NOPASSWD: ALL\n");
             host.run("echo '" + names + "' >>/etc/hosts");
-            host.install("slurm");
         }
     }
 
