@@ -288,7 +288,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
     /** Adds the steps for a job of Slurm that use the caller's own files. */
     @FunctionalInterface
     interface FileSteps {
-        void add(JobId inSlurm, JobRecord record, ClientSteps steps);
+        void add(JobId inSlurm, JobRecord record, ClientSteps steps) throws CommandException;
     }
 
     /** Forwards a command for those jobs that Slurm has run for the caller on other nodes, and returns the rest. A shared home can replace SSH. */
@@ -314,7 +314,13 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
                             .forEach(record ->
                                     inSlurm.put(JobId.inSlurm(record.labels().slurmJob()), record));
                     ClientSteps otherwise = new ClientSteps();
-                    inSlurm.forEach((id, record) -> files.add(id, record, otherwise));
+                    inSlurm.forEach((id, record) -> {
+                        try {
+                            files.add(id, record, otherwise);
+                        } catch (CommandException e) {
+                            otherwise.warn(String.valueOf(e.getMessage())).exitCode(e.code());
+                        }
+                    });
                     steps.findFiles(
                             inSlurm.keySet().stream().map(JobId::slurmJob).toList());
                     try {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -277,8 +278,11 @@ public record JobsAction(
                         || entry.isOf(user))
                 .search("", user, jobs.view());
         Map<String, Integer> queued = new HashMap<>();
-        JobList rows = list.filter(
-                entry -> entry.queue() == null || queued.merge(entry.user(), 1, Integer::sum) <= SHORT_ROWS);
+        Map<JobEntry.State, Integer> unrecorded = new EnumMap<>(JobEntry.State.class);
+        JobList rows = list.filter(entry -> entry.group() != JobEntry.State.FINISHED
+                        || JobLookup.ids(entry).stream().noneMatch(JobId::isInSlurm)
+                        || unrecorded.merge(entry.state(), 1, Integer::sum) <= SHORT_ROWS)
+                .filter(entry -> entry.queue() == null || queued.merge(entry.user(), 1, Integer::sum) <= SHORT_ROWS);
         List<String> counts = new ArrayList<>(
                 JobTable.counts(list.filter(entry -> entry.state().group() != JobEntry.State.FINISHED), "", terminal));
         if (!results.isEmpty()) {

@@ -114,7 +114,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                 .reply();
     }
 
-    private static Optional<String> reasonToSkip(JobEntry entry) {
+    private Optional<String> reasonToSkip(JobEntry entry) {
         JobLabels.Stored stored = Objects.requireNonNull(entry.status()).job().stored();
         if (stored == null) {
             return Optional.of("without a job file");
@@ -124,7 +124,14 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                         ? "on a node that is offline"
                         : entry.state().isActive()
                                 ? "still running"
-                                : stored.rerunAs().isEmpty() ? null : "already rerun");
+                                : stored.rerunAs().isEmpty()
+                                                && jobs.slurm()
+                                                        .rerunAs(entry.status()
+                                                                .job()
+                                                                .jobId())
+                                                        .isEmpty()
+                                        ? null
+                                        : "already rerun");
     }
 
     private List<String> passOn(List<JobId> ids, RerunChange change) {
@@ -166,7 +173,9 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                 rerun(id, record, steps);
             }
         }
-        jobs.forward(ids, JobSyntax.RERUN, some -> passOn(some, change), steps);
+        List<JobId> rest =
+                jobs.forwardOrUseFiles(ids, JobSyntax.RERUN, some -> passOn(some, change), this::rerun, steps);
+        jobs.forward(rest, JobSyntax.RERUN, some -> passOn(some, change), steps);
         return steps.reply();
     }
 
