@@ -79,7 +79,7 @@ class TrixieSlurmIT {
     @Order(2)
     void ownersFindForgottenJobsWithoutEncryption() throws IOException {
         String limited = anna("corelink run -d --node ws3 --time 1m -- sleep 600");
-        String killed = anna("corelink run -d --node ws3 -- sh -c 'touch started; sleep 600'");
+        String killed = anna("corelink run -d --node ws3 -- sh -c 'trap \"\" TERM; touch started; sleep 600'");
         String failed = anna("corelink run -d --node ws2 --name lr-1 -- sh -c 'echo hello; exit ${CODE-3}'");
         await(() -> anna("test -e started"));
         anna("corelink kill --force " + killed);
