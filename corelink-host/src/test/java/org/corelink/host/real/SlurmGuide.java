@@ -71,7 +71,10 @@ final class SlurmGuide {
     void start() throws IOException {
         List<String> commands = commands("Start Slurm");
         for (RealHost host : hosts) {
-            host.runAs(ADMIN, String.join("\n", commands.subList(0, commands.size() - 1)));
+            RealHost.Result result = host.tryAs(ADMIN, String.join("\n", commands.subList(0, commands.size() - 1)));
+            assertThat(result.exitCode())
+                    .as("%s%n%s", result.output(), host.journal("slurmd"))
+                    .isZero();
         }
         controller.runAs(ADMIN, commands.getLast());
         await(() -> assertThat(controller.run("sinfo --noheader --format='%D %T'"))

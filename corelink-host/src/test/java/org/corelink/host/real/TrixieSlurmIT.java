@@ -37,6 +37,14 @@ class TrixieSlurmIT {
         guide.prepare();
         guide.configure();
         ws1.run("echo MinJobAge=5 >>/home/admin/slurm/slurm.conf");
+        // This Slurm refuses cgroup v2 on a kernel that also has v1 mounted.
+        if (ws1.run("cat /proc/self/cgroup").lines().count() > 1) {
+            ws1.run("""
+                cd /home/admin/slurm
+                sed -i 's|proctrack/cgroup|proctrack/linuxproc|; /^TaskPlugin/d' slurm.conf
+                echo CgroupPlugin=disabled >cgroup.conf
+                """);
+        }
         guide.start();
         for (RealHost host : hosts) {
             host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
@@ -91,6 +99,7 @@ class TrixieSlurmIT {
                 .containsPattern(failed + " +failed .*lr-1 .*exit code 3")
                 .containsPattern(limited + " +stopped .*time limit")
                 .containsPattern(killed + " +stopped");
+        assertThat(hosts.getLast().run("pgrep -a -u anna || true")).isEmpty();
         assertThat(ws1.runAs("ben", "corelink jobs --all")).doesNotContain("lr-1");
         assertThat(anna("corelink logs lr-1")).isEqualTo("hello");
         assertRerunOnce("failed");
@@ -101,16 +110,15 @@ class TrixieSlurmIT {
     void recordedJobsNeedNeitherSshNorTheirNodesServer() throws IOException {
         Lab.encrypt(hosts);
         await(() -> assertThat(ws1.api("jobs").path("unlistedNodes")).isEmpty());
-        String id = anna(
-                "corelink run -d --node ws2 --name lr-2 -- sh -c 'echo hello; echo ValueError: NaN; exit ${CODE-3}'");
+        String id = anna("corelink run -d --node ws2 --name lr-2 -- sh -c 'echo hello; exit ${CODE-3}'");
         await(() ->
                 assertThat(ws1.api("jobs?q=failed").findValuesAsText("shortId")).contains(id));
-        await(() -> assertThat(anna("corelink jobs --long " + id)).contains("ValueError"));
+        await(() -> assertThat(anna("corelink jobs --long " + id)).contains("ws2:0"));
 
-        assertThat(anna("corelink logs " + id)).startsWith("hello");
+        assertThat(anna("corelink logs " + id)).isEqualTo("hello");
         assertRerunOnce("failed lr-2");
         hosts.get(1).run("systemctl stop corelink");
-        assertThat(anna("corelink logs " + id)).startsWith("hello");
+        assertThat(anna("corelink logs " + id)).isEqualTo("hello");
     }
 
     private static void assertRerunOnce(String search) throws IOException {
