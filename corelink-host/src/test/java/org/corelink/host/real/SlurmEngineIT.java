@@ -182,8 +182,8 @@ class SlurmEngineIT {
     void rerunsTakeChangesWhileQueuedAndAfterTheEnd() throws IOException {
         host.write("/home/anna/show.sh", "echo $A $* $CUDA_VISIBLE_DEVICES $(squeue -h -j $SLURM_JOB_ID -o %l)\n");
         String holder = occupyAll();
-        String id = anna(
-                "corelink rerun $(corelink run -d sh show.sh) --env A=1 --time 2h --num-gpus 2 --args x 2>/dev/null");
+        String id =
+                anna("corelink rerun $(corelink run -d sh show.sh) --env A=1 --time 2h --gpus 2 --args x 2>/dev/null");
         assertThat(anna("scontrol write batch_script " + id.replace("slurm/", "")
                         + " - | sed '1,/end of job/d; /end of job/d' | base64 -d | tr '\\0' '\\n'"))
                 .as("the job for a node of 0.03.1")
@@ -216,7 +216,8 @@ class SlurmEngineIT {
             host.spawn("anna", "corelink run --name " + name + " -- sleep 600");
         }
         await(() -> assertThat(host.rows("free", "node")).hasSize(2));
-        await(() -> assertThat(anna("corelink jobs -q mine running").lines()).hasSize(2));
+        await(() -> assertThat(anna("corelink jobs -q mine running 2>/dev/null").lines())
+                .hasSize(2));
 
         assertThat(anna("corelink kill --yes name=loading")).containsPattern("Killed slurm/[0-9]+ \\(loading\\)");
         assertThat(anna("corelink kill $(corelink jobs -q parsing)"))
@@ -234,7 +235,8 @@ class SlurmEngineIT {
             String left = "pgrep -afx 'sleep 70.' || true";
             await(() -> assertThat(host.run(left).lines()).hasSize(4));
 
-            assertThat(anna("corelink kill --force " + detached + " slurm/" + plain + " $(corelink jobs -q deaf)")
+            assertThat(anna("corelink kill --force " + detached + " slurm/" + plain
+                                    + " $(corelink jobs -q deaf 2>/dev/null)")
                             .lines())
                     .hasSize(3)
                     .allMatch(line -> line.startsWith("Killed slurm/"));
@@ -263,9 +265,10 @@ class SlurmEngineIT {
         await(() -> assertThat(host.rows("free", "node")).hasSize(3));
         assertThat(tryAnna("touch back; corelink wait " + slow).exitCode()).isEqualTo(3);
 
-        await(() -> assertThat(anna("corelink jobs -q failed missed")).isEqualTo(slow));
+        await(() ->
+                assertThat(anna("corelink jobs -q failed missed 2>/dev/null")).isEqualTo(slow));
         assertThat(anna("corelink logs " + slow)).endsWith("late");
-        assertThat(anna("corelink rerun --yes failed missed")).startsWith("slurm/");
+        assertThat(anna("corelink rerun --yes failed missed 2>/dev/null")).startsWith("slurm/");
     }
 
     @Test
