@@ -514,6 +514,9 @@ class OvernightSweepIT {
         }
     }
 
+    private static final String PROBE =
+            "id=$(corelink run -d --node any --name filler true); corelink kill $id &>/dev/null; sleep 1; echo $id";
+
     @Test
     void anyAvoidsANodeThatWaitsForItsReboot() throws IOException {
         ws1.runAs(
@@ -525,12 +528,14 @@ class OvernightSweepIT {
         try {
             await(() -> assertThat(ws2.runAs("ben", "corelink run --no-wait true || echo held"))
                     .endsWith("held"));
-            await(() -> assertThat(ws1.runAs("ben", "corelink run -d --node any --name filler true"))
-                    .matches("ws[13]/[0-9]+"));
+            // Probes that stayed queued would fill ws2, and send the next one elsewhere before its heartbeat has
+            // arrived.
+            await(() -> assertThat(ws1.runAs("ben", PROBE)).matches("ws[13]/[0-9]+"));
             assertThat(ws1.runAs("ben", "for i in 1 2 3 4 5 6; do corelink run -d --node any --name filler true; done"))
                     .doesNotContain("ws2");
         } finally {
             ws2.run("systemctl stop may-restart; rm -f /var/lib/corelink/data/ws2/restart-place");
+            await(() -> assertThat(ws1.runAs("ben", PROBE)).startsWith("ws2/"));
             ws1.runAs("ben", "corelink kill --yes filler");
         }
     }

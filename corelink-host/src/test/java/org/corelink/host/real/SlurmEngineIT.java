@@ -174,6 +174,10 @@ class SlurmEngineIT {
         String show = " sh -c 'squeue -h -j $SLURM_JOB_ID -o \"[%l %C]\"'";
 
         assertThat(output(run, isDetached, "--export none" + show)).contains("[9:00 3]");
+        assertThat(tryAnna("SBATCH_OUTPUT=out corelink run " + (isDetached ? "-d" : "") + " true && echo accepted")
+                        .output())
+                .contains("Warning: SBATCH_OUTPUT")
+                .endsWith("accepted");
         assertThat(output(run, isDetached, "SBATCH_TIMELIMIT=5" + show)).contains("[5:00 3]");
         assertThat(output(run, isDetached, "--time 8h" + show)).contains("[8:00:00 3]");
     }
