@@ -174,7 +174,9 @@ class DemoIT {
         assertThat(typeAndWait("./corelink")).containsPattern("Jobs +[0-9]+ running · [0-9]+ queued · [0-9]+ failed");
         assertThat(typeAndWait("./corelink logs")).contains("demo/2 ", "./corelink logs ID");
         assertThat(typeAndWait("./corelink nodes demo")).containsPattern("lr-\\S+ \\(demo/[0-9]+\\)");
-        assertThat(piped("./corelink nodes demo")).contains("train.py").doesNotContain("lr-");
+        // While a job starts or ends, its GPU has no process, and shows the name of its reservation.
+        eventually(() ->
+                assertThat(piped("./corelink nodes demo")).contains("train.py").doesNotContain("lr-"));
         assertThat(piped("./corelink reserve --node sim-007 --for 1h"))
                 .contains("simulated")
                 .doesNotContain("ssh");

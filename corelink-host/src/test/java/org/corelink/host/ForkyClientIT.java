@@ -20,6 +20,9 @@ class ForkyClientIT extends OtherTools {
     class JobFiles extends JobFileIT {}
 
     @Nested
+    class Endings extends JobEndingIT {}
+
+    @Nested
     class Results extends JobResultsIT {}
 
     @Nested

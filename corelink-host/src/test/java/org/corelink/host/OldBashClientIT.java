@@ -19,6 +19,9 @@ class OldBashClientIT extends OtherTools {
     class JobFiles extends JobFileIT {}
 
     @Nested
+    class Endings extends JobEndingIT {}
+
+    @Nested
     class Results extends JobResultsIT {}
 
     @Nested

@@ -94,7 +94,7 @@ class RoleMatrixIT {
             new Line("GET|POST", "/(api/.*|metrics|live/.*|docs/.*|)", Least.VIEWER),
             new Line(
                     "GET|POST",
-                    "/usage|/jobs|/run|/incidents|/alerts|/notifications|/models|/find|/nodes/.*"
+                    "/usage|/jobs|/jobs/.*|/run|/incidents|/alerts|/notifications|/models|/find|/nodes/.*"
                         + "|/(cluster|usage|jobs|run|people|history|models|sites|alerts|notifications|events|incidents|machine|about|error)\\.xhtml",
                     Least.VIEWER),
             // Whoever has signed in is led on to the cluster.

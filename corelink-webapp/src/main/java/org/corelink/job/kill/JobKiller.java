@@ -272,6 +272,8 @@ public final class JobKiller {
             while (order.awaited().stream().anyMatch(RunningProcess::isThere) && System.nanoTime() - deadline < 0) {
                 Thread.sleep(POLL);
             }
+            // tee needs a moment for their last lines.
+            Thread.sleep(Duration.ofSeconds(1));
             var _ = signalAll(job, order.later(), false, requester);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

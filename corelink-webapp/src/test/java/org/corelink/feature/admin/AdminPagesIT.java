@@ -102,6 +102,8 @@ class AdminPagesIT {
                 .contains("Version")
                 .doesNotContainIgnoringCase("heap", "jvm", "traffic");
         browser.open("manager/status");
+        assertThat(browser.find("main").getText()).doesNotContain("Heap used");
+        browser.all(".status details:not([open]) summary").forEach(summary -> summary.click());
         assertThat(browser.find("main").getText()).contains("Heap used", "JVM", "Cluster traffic");
     }
 
