@@ -110,10 +110,11 @@ abstract class PlatformChecks {
         String failing = host.runAs(
                 "anna",
                 run + " -d -n 4 -- sh -c 'seq 5000; until [ -e go ]; do sleep 0.2; done; echo KeyError: x; exit 3'");
-        String queued = host.runAs("anna", run + " -d -- sleep 600");
-        assertThat(List.of(failing, queued)).allMatch(id -> id.matches(node + "/[0-9]+"));
+        // Until the first job's GPU is back, a smaller job could pass this one.
         await(() -> assertThat(host.runAs("anna", "corelink logs --tail 1 " + failing))
                 .isEqualTo("5000"));
+        String queued = host.runAs("anna", run + " -d -- sleep 600");
+        assertThat(List.of(failing, queued)).allMatch(id -> id.matches(node + "/[0-9]+"));
         await(() -> assertThat(host.runAs("anna", "corelink jobs -q mine queued 2>/dev/null"))
                 .isEqualTo(queued));
         assertThat(host.runAs("anna", "corelink kill " + queued)).containsIgnoringCase("cancelled");
