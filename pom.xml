@@ -79,7 +79,7 @@
     <tomcat.version>11.0.30</tomcat.version>
     <mojarra.version>4.1.6</mojarra.version>
     <weld.version>6.0.4.Final</weld.version>
-    <jandex.version>3.6.0</jandex.version>
+    <jandex.version>3.6.1</jandex.version>
     <primefaces.version>15.0.13</primefaces.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <atmosphere.version>4.0.33</atmosphere.version>
