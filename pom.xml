@@ -117,6 +117,7 @@
     <surefire.version>3.6.1</surefire.version>
     <build-helper.version>3.6.2</build-helper.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
+    <jandex-plugin.version>3.6.0</jandex-plugin.version>
     <maven-war.version>3.5.1</maven-war.version>
     <maven-dependency.version>3.11.0</maven-dependency.version>
     <maven-assembly.version>3.8.0</maven-assembly.version>
@@ -307,7 +308,7 @@
         <plugin>
           <groupId>io.smallrye</groupId>
           <artifactId>jandex-maven-plugin</artifactId>
-          <version>${jandex.version}</version>
+          <version>${jandex-plugin.version}</version>
         </plugin>
         <plugin>
           <artifactId>maven-war-plugin</artifactId>
