@@ -378,6 +378,26 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <id>adapt-site</id>
+            <phase>site</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${project.basedir}/corelink-host/src/main/sh/adapt-site</executable>
+              <arguments>
+                <argument>${project.reporting.outputDirectory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 
@@ -431,7 +451,8 @@
             </executions>
           </plugin>
           <plugin>
-            <!-- The format check, before anything is compiled. Maven itself may run on a JDK that can't parse Java 25. -->
+            <!-- The format check of "mvn verify". This project comes first, so it fails early.
+                 Maven itself may run on a JDK that can't parse Java 25. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <inherited>false</inherited>
@@ -445,7 +466,7 @@
             <executions>
               <execution>
                 <id>format</id>
-                <phase>validate</phase>
+                <phase>verify</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>

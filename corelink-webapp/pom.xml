@@ -204,9 +204,10 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <!-- This plug-in needs the test dependencies, which "mvn compile" doesn't build. So it runs in a later phase. -->
           <execution>
             <id>version</id>
-            <phase>process-resources</phase>
+            <phase>generate-test-resources</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -217,7 +218,7 @@
           </execution>
           <execution>
             <id>scripts</id>
-            <phase>process-resources</phase>
+            <phase>generate-test-resources</phase>
             <goals>
               <goal>exec</goal>
             </goals>

@@ -48,7 +48,9 @@
       <item name="Commands and settings" href="reference.html"/>
       <item name="Files and URLs" href="files.html"/>
       <item name="Search and columns" href="query.html"/>
+      <item name="Queue rules and limits" href="queue.html"/>
       <item name="How jobs are tracked" href="job-tracking.html"/>
+      <item name="Platforms and releases" href="platforms.html"/>
       <item name="Alert types" href="problems.html"/>
       <item name="Metrics" href="readings.html"/>
       <item name="HTTP API" href="api.html"/>

@@ -4,11 +4,10 @@
 readonly ESLINT_PACKAGES=(eslint@9.39.5 @eslint/js@9.39.5 globals@17.15.1)
 
 begin_lint() {
-    build -q -N validate -Dcorelink.format=all || end "$FAILED" "The format check failed. Nothing else was run."
+    build -q -N verify -Dcorelink.format=all || end "$FAILED" "The format check failed. Nothing else was run."
     begin scripts check_scripts
     begin javascript check_javascript
     begin error-prone check_error_prone
-    begin site build -q -N site
 }
 
 check_scripts() {

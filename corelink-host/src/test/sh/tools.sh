@@ -94,6 +94,7 @@ prepare() {
         patchelf | strace) need_packages "$1" ;;
         release) is_current "$ROOT/target/release" || release "$ROOT" ;;
         scanners) need_packages testssl.sh wapiti ;;
+        site) rm -rf "$ROOT/target/site" && build -q -N site ;;
         vmagent) [[ -x $ROOT/$vmagent/usr/bin/vmagent ]] || unpack "$vmagent" victoria-metrics ;;
         *) need_earlier_release "$1" ;;
     esac

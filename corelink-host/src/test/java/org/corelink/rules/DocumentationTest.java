@@ -4,17 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Column;
 import org.corelink.server.config.ConsoleSettings;
@@ -29,19 +28,18 @@ class DocumentationTest {
     private static final Path ROOT = Path.of(System.getProperty("corelink.root", ".."));
 
     private static final Path PAGES = ROOT.resolve("src/site/markdown");
-    private static final Path RESOURCES = ROOT.resolve("src/site/resources");
 
-    private static final Pattern MOVED = Pattern.compile("(?m)^ +'([^']+)': '([^']+)',$");
     private static final Pattern VARIABLE = Pattern.compile("CORELINK_[A-Z_]+");
     /** In the text or in a command. Names of classes, unlike those of variables, have small letters. */
     private static final Pattern NAMED_TEST =
             Pattern.compile("(?:`|test=)(\\w*[a-z]\\w*(?:Test|IT))(?:\\.(\\w+))?(?=[`\\s])");
 
     @Test
-    void everyLinkAndPictureLeadsSomewhere() throws IOException {
+    void everyLinkAndPictureWorksOnAGitHost() throws IOException {
         assertThat(brokenLinks(ROOT.resolve("README.md"))).isEmpty();
+        assertThat(brokenLinks(ROOT.resolve("corelink-webapp/PAYLOAD.md"))).isEmpty();
         for (Path page : pages()) {
-            assertThat(brokenLinks(page)).as(page.toString()).isEmpty();
+            assertThat(brokenLinks(page.toRealPath())).as(page.toString()).isEmpty();
         }
     }
 
@@ -58,7 +56,10 @@ class DocumentationTest {
         assertThat(leads(page, "nowhere.md")).isFalse();
         assertThat(leads(page, "images/nothing.png")).isFalse();
         assertThat(leads(page, "reference.md#No_such_heading")).isFalse();
-        assertThat(leads(page, "reference.md#Options")).isTrue();
+        assertThat(leads(page, "images/icon.svg")).isFalse();
+        assertThat(leads(page, "changelog.md")).isFalse();
+        assertThat(leads(page, "reference.md#Exit_codes")).isFalse();
+        assertThat(leads(page, "reference.md#exit-codes")).isTrue();
     }
 
     @Test
@@ -69,37 +70,11 @@ class DocumentationTest {
             String name = page.getFileName().toString();
             assertThat(menu).contains("href=\"" + name.replace(".md", ".html") + "\"");
             if (!name.equals("index.md")) {
-                assertThat(overview).contains(name);
+                assertThat(overview)
+                        .contains(
+                                PAGES.toRealPath().relativize(page.toRealPath()).toString());
             }
         }
-    }
-
-    @Test
-    void urlsOfReleasedManualsStillLeadSomewhere() throws IOException {
-        Map<String, String> moved = MOVED.matcher(Files.readString(RESOURCES.resolve("js/moved.js")))
-                .results()
-                .collect(Collectors.toMap(row -> row.group(1), row -> row.group(2)));
-        List<String> released =
-                Files.readAllLines(ROOT.resolve("corelink-host/src/test/resources/released-manual-urls.txt"));
-        assertThat(released).containsAll(moved.keySet());
-        for (String url : released) {
-            assertThat(isPublished(moved.getOrDefault(url, url))).as(url).isTrue();
-        }
-        for (String url : moved.keySet()) {
-            assertThat(isPublished(url)).as("%s exists, but is redirected", url).isFalse();
-            assertThat(PAGES.resolve(url.replaceFirst("\\.html#.*", ".md")))
-                    .as("the page that runs the script")
-                    .exists();
-        }
-    }
-
-    /** Whether the site has a URL, as a page or as a file that redirects to one. */
-    private static boolean isPublished(String url) throws IOException {
-        Path redirect = RESOURCES.resolve(url);
-        String target = Files.isRegularFile(redirect)
-                ? Files.readString(redirect).replaceFirst("(?s).*?; url=([^\"]+)\".*", "$1")
-                : url;
-        return leads(PAGES.resolve("index.md"), target.replace(".html", ".md"));
     }
 
     @Test
@@ -202,15 +177,13 @@ class DocumentationTest {
         return broken;
     }
 
-    /** A file beside the page, or one that the site copies beside it; and the heading, if one is named. */
+    /** A Git host shows a symbolic link as its path, not as the file that it points to. */
     private static boolean leads(Path page, String target) throws IOException {
         String[] parts = target.split("#", 2);
         Path file = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-        if (parts.length == 2) {
-            return Files.isRegularFile(file)
-                    && new MarkdownPage(Files.readString(file)).anchors().contains(parts[1]);
-        }
-        return Files.isRegularFile(file) || (page.startsWith(PAGES) && Files.isRegularFile(RESOURCES.resolve(target)));
+        return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                && (parts.length == 1
+                        || new MarkdownPage(Files.readString(file)).anchors().contains(parts[1]));
     }
 
     private static MarkdownPage page(String name) throws IOException {

@@ -1,6 +1,7 @@
 package org.corelink.rules;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -25,11 +26,14 @@ record MarkdownPage(String text) {
                 .toList();
     }
 
-    /** What a link can have behind its #: a heading as the site's generator writes it. */
+    /** What a link can have behind its # on GitHub and GitLab. */
     List<String> anchors() {
         return HEADING.matcher(text)
                 .results()
-                .map(heading -> heading.group(1).replace(' ', '_'))
+                .map(heading -> heading.group(1)
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\p{L}\\d _-]", "")
+                        .replace(' ', '-'))
                 .toList();
     }
 

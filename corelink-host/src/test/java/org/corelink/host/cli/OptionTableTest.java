@@ -40,8 +40,8 @@ class OptionTableTest {
     private static String tables() {
         StringBuilder text = new StringBuilder("| Command | Description |\n|---|---|\n");
         for (Subcommand task : Subcommand.values()) {
-            text.append(
-                    "| `" + task.verb() + HelpText.parameters(task.spec()) + "` | " + escaped(task.summary()) + " |\n");
+            text.append("| `" + task.verb() + escaped(HelpText.parameters(task.spec())) + "` | "
+                    + escaped(task.summary()) + " |\n");
         }
         text.append("\n| Option | Commands | Description |\n|---|---|---|\n");
         Map<String, List<String>> commands = new LinkedHashMap<>();
@@ -64,7 +64,7 @@ class OptionTableTest {
                 .toList();
         return others.isEmpty()
                 ? "all"
-                : others.size() == 1 ? "all but " + others.getFirst() : String.join(", ", tasks);
+                : others.size() < tasks.size() / 2 ? "all but " + String.join(", ", others) : String.join(", ", tasks);
     }
 
     private static String row(OptionSpec option) {

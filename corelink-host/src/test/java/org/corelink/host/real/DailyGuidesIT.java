@@ -132,7 +132,9 @@ class DailyGuidesIT {
         assertThat(ws1.runAs(USER, command("access.md", "Sign in without a password")))
                 .contains("/login#");
         try {
-            ws1.write(DATA + "roles", DocumentedCommands.from("access.md", "# ~/.corelink/data/<host>/roles") + "\n");
+            ws1.write(
+                    DATA + "roles",
+                    DocumentedCommands.from("access.md", "# /var/lib/corelink/data/<host>/roles") + "\n");
             ws1.run("gpasswd --delete ben users || true");
             await(() -> assertThat(ws1.tryAs("ben", "corelink login").exitCode())
                     .as("ben has no role")

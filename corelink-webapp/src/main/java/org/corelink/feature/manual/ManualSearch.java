@@ -34,7 +34,7 @@ public record ManualSearch(List<FoundSection> sections) {
 
     /** Pages for looking things up. A match there counts less than one in the user guide. */
     private static final Set<String> REFERENCE =
-            Set.of("api", "files", "manager", "prometheus", "protocol", "readings", "reference");
+            Set.of("api", "files", "manager", "platforms", "prometheus", "protocol", "queue", "readings", "reference");
 
     private static final double REFERENCE_WEIGHT = 0.6;
 

@@ -20,7 +20,7 @@ public final class ManualServlet extends HttpServlet {
     static final String START = "docs/index.html";
 
     private static final long serialVersionUID = 1L;
-    private static final Pattern PAGE = Pattern.compile("/([a-z]+)\\.html");
+    private static final Pattern PAGE = Pattern.compile("/([a-z-]+)\\.html");
     private static final String SEARCH = "/search.html";
     private static final String VIEW = "/manual.xhtml";
 

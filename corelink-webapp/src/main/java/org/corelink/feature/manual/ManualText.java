@@ -1,10 +1,13 @@
 package org.corelink.feature.manual;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,6 +16,8 @@ import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.node.AbstractVisitor;
 import org.commonmark.node.Heading;
+import org.commonmark.node.HtmlBlock;
+import org.commonmark.node.HtmlInline;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
@@ -41,12 +46,33 @@ public record ManualText(String title, List<Section> sections, String html) {
     private static final int SEARCHED_LEVEL = 3;
 
     /** A link to another page of the manual, with or without a heading. */
-    private static final Pattern PAGE = Pattern.compile("([a-z]+)\\.md(#.*)?");
+    private static final Pattern PAGE = Pattern.compile("([a-z-]+)\\.md(#.*)?");
 
-    /** Of a page in Markdown. Headings and links have the same addresses as in the site of Maven. */
+    /**
+     * Renders Markdown that is written for a Git host. The script {@code adapt-site} makes the same changes in Maven's site, so both have the same URLs.
+     */
     public static ManualText of(String markdown) {
         Node page = PARSER.parse(markdown);
+        addGitAnchors(page);
         return new ManualText(TEXT.render(page.getFirstChild()), sections(page), HTML.render(page));
+    }
+
+    /** Pages link to {@code #run-a-job}. The heading itself keeps {@code #Run_a_job}, for saved links. */
+    private static void addGitAnchors(Node page) {
+        Set<String> used = new HashSet<>();
+        for (Node node = page.getFirstChild(); node != null; node = node.getNext()) {
+            if (node instanceof Heading heading && heading.getLevel() > 1) {
+                String slug = TEXT.render(heading)
+                        .toLowerCase(Locale.ROOT)
+                        .replace(' ', '-')
+                        .replaceAll("[^\\w-]", "");
+                if (used.add(slug) && !slug.equals(id(heading))) {
+                    HtmlBlock anchor = new HtmlBlock();
+                    anchor.setLiteral("<div id=\"" + slug + "\"></div>");
+                    heading.insertBefore(anchor);
+                }
+            }
+        }
     }
 
     private static List<Section> sections(Node page) {
@@ -79,7 +105,7 @@ public record ManualText(String title, List<Section> sections, String html) {
         return texts;
     }
 
-    /** Replaces each link with its text, and removes images. */
+    /** Replaces each link with its text, and removes images and anchors. */
     private static final class LinksAsText extends AbstractVisitor {
         @Override
         public void visit(Link link) {
@@ -93,6 +119,11 @@ public record ManualText(String title, List<Section> sections, String html) {
         public void visit(Image image) {
             image.unlink();
         }
+
+        @Override
+        public void visit(HtmlInline anchor) {
+            anchor.unlink();
+        }
     }
 
     private static String id(Node heading) {
@@ -102,8 +133,10 @@ public record ManualText(String title, List<Section> sections, String html) {
     private static void complete(Node node, String tag, Map<String, String> attributes) {
         if (node instanceof Heading) {
             attributes.put("id", id(node));
+        } else if (node instanceof Image image) {
+            attributes.put("src", image.getDestination().replace("../resources/", ""));
         } else if (node instanceof Link link) {
-            Matcher page = PAGE.matcher(link.getDestination());
+            Matcher page = PAGE.matcher(link.getDestination().replace("../../../CHANGELOG", "changelog"));
             if (page.matches()) {
                 attributes.put("href", page.replaceFirst("$1.html$2"));
             }

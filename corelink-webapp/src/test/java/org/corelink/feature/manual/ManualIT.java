@@ -18,6 +18,8 @@ class ManualIT extends SharedConsole {
     @CsvSource({
         "cluster.html#Take_free_GPUs, jobs.html#Run_a_job, #Run_a_job",
         "console.html#Search, query.html, h1",
+        "jobs.html#Exit_codes, queue.html#Exit_codes, #Exit_codes",
+        "job-tracking.html#job-states, job-tracking.html#job-states, :target + #Job_states",
         "cluster.html#Turn_on_encryption, cluster.html#Turn_on_encryption, #Turn_on_encryption",
         "hacking.html, contributing.html, #Build"
     })

@@ -44,8 +44,8 @@ class ApiExamplesIT extends SharedConsole {
     private Outcome run(String example, TestAccount account) throws IOException, InterruptedException {
         String command = example.replace("https://ws1:8443/", url.toString())
                 .replace("node=ws7", "node=console-under-test")
-                .replace("~/.corelink/data/$(hostname)", console().data().toString())
-                .replace("~/.corelink/data/ws1", console().data().toString())
+                .replace("/var/lib/corelink/data/$(hostname)", console().data().toString())
+                .replace("/var/lib/corelink/data/ws1", console().data().toString())
                 .replace("-u anna", "-u " + account.name() + ":" + account.password())
                 .replace("curl ", "curl --silent --show-error --fail-with-body --max-time " + limit(example) + " ");
         ProcessBuilder builder = new ProcessBuilder("bash", "-c", command)

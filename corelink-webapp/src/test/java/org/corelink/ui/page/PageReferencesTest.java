@@ -29,7 +29,7 @@ class PageReferencesTest {
     private static final Path MANUAL = Path.of("../src/site/markdown");
     private static final Pattern EXPRESSION = Pattern.compile("#\\{[^}]*}");
     private static final Pattern PROPERTY = Pattern.compile("(?<![\\w.'])([a-z]\\w+)\\.(\\w+)");
-    private static final Pattern LINK = Pattern.compile("docs/([a-z]+)\\.html(?:#(\\w+))?");
+    private static final Pattern LINK = Pattern.compile("docs/([a-z-]+)\\.html(?:#(\\w+))?");
 
     @Test
     void everyPropertyOfABeanExists() throws IOException {
