@@ -101,8 +101,7 @@ public record JobResult(
     }
 
     public boolean isOutOfMemory() {
-        return exit instanceof ExitReason.OutOfMemory
-                || (exit instanceof ExitReason.KernelError(String message) && KernelLog.isOomKill(message));
+        return exit != null && exit.isOutOfMemory();
     }
 
     /** Whether a time limit or preemption has stopped it, which its user didn't watch. */

@@ -116,17 +116,22 @@ final class ClusterAccess {
      */
     ClusterSource open(@Nullable Integer port)
             throws ConsoleException, IOException, StoreException, InterruptedException {
+        Optional<ClusterSource> local = openLocally(port);
+        return local.isPresent() ? local.get() : openOverHttps(port);
+    }
+
+    private Optional<ClusterSource> openLocally(@Nullable Integer port) throws ConsoleException, InterruptedException {
         LocalClient local = local(port);
         LocalReply probe = local.call(LocalConsoleClient.COMMAND, List.of("/api/v1/summary"));
         if (probe.isFromCommand()) {
             probe.error().lines().forEach(terminal::printError);
-            return new ClusterSource(new LocalConsoleClient(local), "");
+            return Optional.of(new ClusterSource(new LocalConsoleClient(local), ""));
         }
         if (probe.exitCode() == LocalReply.NO_RESPONSE) {
             throw new ConsoleException(Cause.NO_RESPONSE, probe.error());
         }
         refusal = Optional.of(probe).filter(reply -> reply.exitCode() != LocalReply.NO_SERVER);
-        return openOverHttps(port);
+        return Optional.empty();
     }
 
     /**
@@ -304,6 +309,12 @@ final class ClusterAccess {
             throws ConsoleException, InterruptedException {
         if (isAccepted(candidate, authorization)) {
             return new ClusterSource(candidate.client(), authorization);
+        }
+        // A starting server binds its HTTPS port before its local one. It has both once it responds.
+        Optional<ClusterSource> started = refusal.isEmpty() ? openLocally(candidate.port()) : Optional.empty();
+        if (started.isPresent()) {
+            candidate.client().close();
+            return started.get();
         }
         if (refusal.filter(reply -> reply.exitCode() == LocalReply.NO_ROLE).isPresent()) {
             // A password wouldn't help.

@@ -21,6 +21,7 @@ import org.corelink.host.terminal.LocalClient;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.server.gossip.GossipModes;
 import org.corelink.shared.JsonObject;
+import org.corelink.shared.text.CommandStyle;
 import org.corelink.ui.terminal.LocalReply;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -168,7 +169,9 @@ final class SealCommand extends HostCommand {
                 .ifPresentOrElse(
                         setting -> terminal.printError("This doesn't apply yet, because " + setting.source()
                                 + " sets gossip = " + setting.argument() + ". Remove that line and restart CoreLink."),
-                        () -> output.accept("A running CoreLink applies this within seconds, unless it was started with"
-                                + " --gossip."));
+                        () -> output.accept("A running CoreLink applies this within seconds"
+                                + (context.style().kind() == CommandStyle.Kind.SERVICE
+                                        ? "."
+                                        : ", unless it was started with --gossip.")));
     }
 }

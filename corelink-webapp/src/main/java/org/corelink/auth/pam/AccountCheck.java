@@ -50,6 +50,15 @@ public interface AccountCheck extends AutoCloseable {
         return PamServiceFile.isCustom(service);
     }
 
+    /** A warning if the PAM service has no file. */
+    static Optional<String> missingRules(String service) {
+        return PamServiceFile.isMissing(service)
+                ? Optional.of("/etc/pam.d/" + service
+                        + " doesn't exist, so sign-in uses the rules in /etc/pam.d/other. Create the file, or"
+                        + " correct pam-service.")
+                : Optional.empty();
+    }
+
     /**
      * One question about an account.
      *

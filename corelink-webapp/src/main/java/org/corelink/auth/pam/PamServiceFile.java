@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.corelink.shared.Impure;
 import org.corelink.shared.RegularFile;
 
@@ -41,6 +43,13 @@ record PamServiceFile(String name, Path shipped) {
     Optional<Path> ownFolder() {
         boolean own = name.equals(DEFAULT) && !Files.exists(HOST.resolve(DEFAULT));
         return own ? Optional.of(shipped) : Optional.empty();
+    }
+
+    /** PAM then applies its rules for {@code other}, which may lack the second factor that the admin meant to require. */
+    static boolean isMissing(String name) {
+        return !name.equals(DEFAULT)
+                && Stream.of(HOST, Path.of("/usr/lib/pam.d"))
+                        .allMatch(directory -> Files.notExists(directory.resolve(name.toLowerCase(Locale.ROOT))));
     }
 
     /** Also true if this process can't tell whether the file exists. */

@@ -264,4 +264,8 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
                         : reason.describe())
                 .orElse("");
     }
+
+    public Optional<String> shareAdvice() {
+        return parts.getFirst().record().shareAdvice();
+    }
 }

@@ -18,6 +18,7 @@ import org.corelink.job.JobRecord.GpuUse;
 import org.corelink.job.JobResult;
 import org.corelink.job.cluster.Job.GpuKey;
 import org.corelink.job.cluster.Job.JobGpu;
+import org.corelink.node.gpu.FreeGpu;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuMetric;
 import org.corelink.node.gpu.GpuProcess;
@@ -31,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 final class JobGrouping {
     /** Nodes of earlier releases report starts to the minute. */
     static final Duration TOGETHER = Duration.ofMinutes(2);
-
-    /** The driver itself takes less GPU memory. */
-    private static final int IDLE_MIB = 1_024;
 
     private static final Duration EXIT_LAG = Duration.ofSeconds(10);
 
@@ -154,7 +152,7 @@ final class JobGrouping {
         boolean isMemoryKnown = reading.processes() != null
                 && own.size() >= pids.size()
                 // The driver's process IDs can be those of another namespace.
-                && (!own.isEmpty() || Objects.requireNonNullElse(reading.memoryUsedMiB(), 0) < IDLE_MIB)
+                && (!own.isEmpty() || Objects.requireNonNullElse(reading.memoryUsedMiB(), 0) < FreeGpu.OVERHEAD_MIB)
                 && own.stream().allMatch(each -> each.memoryMiB() != null);
         return new JobGpu(
                 gpu.key(),

@@ -129,7 +129,7 @@ final class JobDetail {
                 .findFirst()
                 .filter(_ -> status.job().gpuCount() > 1)
                 .map(first -> "First failure: " + first.evidence() + " (" + first.place() + ").")
-                .or(status.job().parts().getFirst().record()::shareAdvice)
+                .or(status.job()::shareAdvice)
                 .orElse("");
     }
 

@@ -5,6 +5,7 @@ import static org.corelink.ui.terminal.CommandSyntax.JSON;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.UnlistedNode;
@@ -115,11 +116,12 @@ public final class JobSyntax {
 
     private JobSyntax() {}
 
-    /** Lists the jobs that a search has found, and asks unless the user has agreed in advance. {@code verb} starts the question. */
+    /** Lists the jobs that a search has found, and asks unless the user has agreed in advance. {@code verb} starts the question, and {@code changes} ends it. */
     static void confirm(
             String verb,
+            String changes,
             JobList found,
-            Map<String, String> differing,
+            Supplier<Map<String, String>> differing,
             CommandArguments given,
             ClientTerminal terminal,
             ClientSteps steps)
@@ -137,9 +139,8 @@ public final class JobSyntax {
         } else if (given.has(JSON)) {
             throw CommandException.usage("With --json, a search needs --yes. Nothing was changed.");
         } else {
-            steps.print(JobTable.lines(found, String.join(" ", given.words()), differing, terminal))
-                    .confirm(verb + (count == 1 ? " this job" : " these " + count + " jobs")
-                            + RerunChange.of(given).describe() + "?");
+            steps.print(JobTable.lines(found, String.join(" ", given.words()), differing.get(), terminal))
+                    .confirm(verb + (count == 1 ? " this job" : " these " + count + " jobs") + changes + "?");
         }
     }
 

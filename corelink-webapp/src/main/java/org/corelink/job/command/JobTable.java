@@ -1,6 +1,7 @@
 package org.corelink.job.command;
 
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -111,7 +112,9 @@ public final class JobTable {
     /** Scripts read a pipe's columns by their positions, so these never change. */
     private List<JobColumn> columns(TerminalTime time) {
         boolean isPipe = terminal.columns().isEmpty();
-        Function<JobEntry, JobCells> cells = entry -> JobCells.compact(entry, list.time(), !isPipe);
+        IdentityHashMap<JobEntry, JobCells> built = new IdentityHashMap<>();
+        Function<JobEntry, JobCells> cells =
+                entry -> built.computeIfAbsent(entry, _ -> JobCells.compact(entry, list.time(), !isPipe));
         return List.of(
                 JobColumn.text(
                         "ID",
@@ -177,12 +180,7 @@ public final class JobTable {
         JobStatus status = entry.status();
         return status != null
                         && (status.hiddenCrash().isPresent()
-                                || status.job()
-                                        .parts()
-                                        .getFirst()
-                                        .record()
-                                        .shareAdvice()
-                                        .isPresent()
+                                || status.job().shareAdvice().isPresent()
                                 || status.loggedError().isPresent()
                                 || !status.conflicts().isEmpty())
                 ? entry.detail()

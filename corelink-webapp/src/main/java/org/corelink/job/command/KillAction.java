@@ -72,7 +72,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
             steps.warn("Skipping the matching jobs of other users, and those on nodes of an earlier release: "
                     + (matches.entries().size() - count));
         }
-        JobSyntax.confirm("Kill", found, jobs.arguments(all), arguments, terminal, steps);
+        JobSyntax.confirm("Kill", "", found, () -> jobs.arguments(all), arguments, terminal, steps);
         return steps.next(passOn(ids)).reply();
     }
 

@@ -103,7 +103,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
         if (!skipped.isEmpty()) {
             steps.warn("Skipping some of your matching jobs: " + skipped + ".");
         }
-        JobSyntax.confirm("Rerun", found, jobs.arguments(all), arguments, terminal, steps);
+        JobSyntax.confirm("Rerun", change.describe(), found, () -> jobs.arguments(all), arguments, terminal, steps);
         List<JobId> ids = found.entries().stream()
                 .sorted(Comparator.comparing(
                         entry -> Objects.requireNonNull(entry.status()).job().submitted()))

@@ -21,7 +21,6 @@ import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
 import org.corelink.job.list.JobPeriod;
-import org.corelink.node.machine.KernelLog;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.ClientSteps;
@@ -220,9 +219,7 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         return switch (result.exit()) {
             case ExitReason.Code(int code) when code != 0 || result.state() == JobState.FINISHED -> code;
             case ExitReason.Signal(int signal) -> Exit.SIGNAL_OFFSET + signal;
-            case ExitReason.OutOfMemory _ -> Exit.SIGNAL_OFFSET + SIGKILL;
-            case ExitReason.KernelError(String message)
-            when KernelLog.isOomKill(message) -> Exit.SIGNAL_OFFSET + SIGKILL;
+            case ExitReason reason when reason.isOutOfMemory() -> Exit.SIGNAL_OFFSET + SIGKILL;
             case null, default -> CommandException.NO_EXIT_CODE;
         };
     }

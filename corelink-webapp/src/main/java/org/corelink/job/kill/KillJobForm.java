@@ -20,6 +20,7 @@ import org.corelink.job.kill.KillPlan.Obstacle;
 import org.corelink.job.kill.KilledJob.Progress;
 import org.corelink.node.gpu.GpuProcess.Owner;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.Plural;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.page.NodeNotices;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +76,7 @@ public class KillJobForm {
     /** Names jobs of a sweep, as in {@code "7 queued jobs of anna's lr-* on ws1"}. */
     public static String describeQueued(int count, List<Job> jobs) {
         Job first = jobs.getFirst();
-        return count + (count == 1 ? " queued job of " : " queued jobs of ") + first.user() + "'s "
+        return Plural.counted(count, "queued job") + " of " + first.user() + "'s "
                 + SweepName.of(jobs.stream().map(Job::name).sorted().toList()) + " on "
                 + first.hosts().getFirst();
     }

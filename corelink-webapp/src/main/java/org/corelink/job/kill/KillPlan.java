@@ -2,6 +2,7 @@ package org.corelink.job.kill;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -109,15 +110,15 @@ record KillPlan(
                                 .filter(owner -> owner.running() != null),
                         owners(self, workerPids(job, self.id())).stream())
                 .toList();
-        List<Verdict> verdicts = owners.stream().map(rule).toList();
-        List<RunningProcess> allowed = processes(owners.stream().filter(owner -> rule.apply(owner) == Verdict.ALLOWED));
+        Map<Verdict, List<Owner>> verdicts = owners.stream().collect(Collectors.groupingBy(rule));
+        List<RunningProcess> allowed = processes(verdicts.getOrDefault(Verdict.ALLOWED, List.of()).stream());
         List<RunningProcess> spared = processes(owners.stream().filter(owner -> !allowed.contains(owner.running())));
         if (allowed.isEmpty()) {
             return new KillPlan(
                     List.of(),
                     spared.isEmpty()
                             ? Obstacle.NO_PROCESS
-                            : verdicts.contains(Verdict.FORBIDDEN) ? Obstacle.FORBIDDEN : Obstacle.GUESSED,
+                            : verdicts.containsKey(Verdict.FORBIDDEN) ? Obstacle.FORBIDDEN : Obstacle.GUESSED,
                     List.of(),
                     spared);
         }

@@ -79,23 +79,18 @@ public final class JobArguments {
     }
 
     static List<String> differing(List<JobRecord.JobCommand> commands) {
-        Set<String> common = new HashSet<>(arguments(commands.getFirst()));
-        commands.forEach(command -> common.retainAll(arguments(command)));
-        List<String> first = arguments(commands.getFirst());
+        List<List<String>> all = commands.stream().map(JobArguments::arguments).toList();
+        List<String> first = all.getFirst();
+        Set<String> common = new HashSet<>(first);
+        all.forEach(common::retainAll);
         // In "train.py 1 2" and "train.py 2 1", only the order differs.
-        boolean isAligned =
-                commands.stream().allMatch(command -> arguments(command).size() == first.size());
-        if (isAligned) {
-            commands.stream()
-                    .map(JobArguments::arguments)
-                    .forEach(own -> IntStream.range(0, own.size())
-                            .filter(place -> !own.get(place).equals(first.get(place)))
-                            .forEach(place -> common.remove(own.get(place))));
+        if (all.stream().allMatch(own -> own.size() == first.size())) {
+            all.forEach(own -> IntStream.range(0, own.size())
+                    .filter(place -> !own.get(place).equals(first.get(place)))
+                    .forEach(place -> common.remove(own.get(place))));
         }
-        return commands.stream()
-                .map(command -> arguments(command).stream()
-                        .filter(each -> !common.contains(each))
-                        .collect(Collectors.joining(" ")))
+        return all.stream()
+                .map(own -> own.stream().filter(each -> !common.contains(each)).collect(Collectors.joining(" ")))
                 .map(text -> text.length() > MAX_LENGTH ? PrintableText.cut(text, MAX_LENGTH - 1) + "…" : text)
                 .toList();
     }

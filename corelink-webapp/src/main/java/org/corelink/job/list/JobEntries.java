@@ -156,11 +156,7 @@ public final class JobEntries {
                                 Stream.of(
                                                 detail(status, usage, pauses),
                                                 timeLeft(job, now),
-                                                job.parts()
-                                                        .getFirst()
-                                                        .record()
-                                                        .shareAdvice()
-                                                        .orElse(""))
+                                                job.shareAdvice().orElse(""))
                                         .filter(text -> !text.isEmpty()),
                                 status.conflicts().stream().map(JobFindings.Conflict::describe))
                         .collect(Collectors.joining(" "))

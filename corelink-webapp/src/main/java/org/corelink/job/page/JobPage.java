@@ -282,10 +282,7 @@ public class JobPage {
     public String getOptions() {
         Job job = status().job();
         return (JobEntries.timeLeft(job, now) + " "
-                        + job.parts()
-                                .getFirst()
-                                .record()
-                                .shareAdvice()
+                        + job.shareAdvice()
                                 .orElse(
                                         job.options().isShared()
                                                 ? "Up to " + job.options().share() + " jobs share its GPU."

@@ -22,7 +22,7 @@ public final class FreeGpu {
     private static final Duration QUIET = Duration.ofMinutes(1);
 
     /** The driver itself and the buffers of a desktop take less than the smaller of these two. */
-    private static final int OVERHEAD_MIB = 1_024;
+    public static final int OVERHEAD_MIB = 1_024;
 
     private static final int OVERHEAD_PERCENT = 10;
 

@@ -1,7 +1,15 @@
 package org.corelink.node.usage;
 
+import org.corelink.node.machine.KernelLog;
+
 /** Why a process failed. */
 public sealed interface ExitReason {
+    /** Whether the OOM killer killed it, by the counter of its cgroup or by the kernel's own message. */
+    default boolean isOutOfMemory() {
+        return this instanceof OutOfMemory
+                || (this instanceof KernelError(String message) && KernelLog.isOomKill(message));
+    }
+
     record Code(int code) implements ExitReason {}
 
     record Signal(int number) implements ExitReason {

@@ -5,7 +5,6 @@ import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.corelink.node.machine.KernelLog;
 
 /**
  * A program on GPUs that has failed.
@@ -58,9 +57,7 @@ public record FailedProcess(List<Integer> gpus, String user, String program, lon
         };
     }
 
-    /** Whether the kernel's OOM killer killed it, by the counter of its cgroup or by the kernel's own message. */
     public boolean isOutOfMemory() {
-        return reason instanceof ExitReason.OutOfMemory
-                || (reason instanceof ExitReason.KernelError(String message) && KernelLog.isOomKill(message));
+        return reason.isOutOfMemory();
     }
 }

@@ -60,6 +60,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The components of sign-in. They start before the web server and stop after it. */
 public final class LoginService implements AutoCloseable {
+    private static final System.Logger LOG = System.getLogger(LoginService.class.getName());
 
     /** Twice in the minute in which a locked account must be out. */
     private static final Duration REVIEW = Duration.ofSeconds(30);
@@ -139,6 +140,8 @@ public final class LoginService implements AutoCloseable {
             LinkHosts linkHosts = linkHosts(config);
             long uid = RunningProcess.ownerOf(LinuxProcess.PROC.resolve("self"));
             AccountCheck check = accounts.open(config);
+            AccountCheck.missingRules(config.settings().pamService())
+                    .ifPresent(warning -> LOG.log(System.Logger.Level.WARNING, warning));
             // PAM only runs in this process if a user has started it without root.
             RoleFile roles = new RoleFile(
                     config.data().resolve("roles"),

@@ -100,6 +100,12 @@ class TrueResultsTest {
         exitLeavingTensorBoard(15);
         pass(60);
         assertThat(job(1).state()).isEqualTo(JobState.RUNNING);
+        assertThat(node.finished).isEmpty();
+
+        node.exit(TENSORBOARD, 15);
+        pass(10);
+        assertThat(job(1).state()).isEqualTo(JobState.STOPPED);
+        assertThat(job(1).duration()).isGreaterThanOrEqualTo(Duration.ofSeconds(60));
     }
 
     @Test

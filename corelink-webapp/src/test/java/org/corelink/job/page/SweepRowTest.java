@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
@@ -116,8 +117,13 @@ class SweepRowTest {
     void commandForAFullQueueFitsACommandLine() {
         addQueued("anna", Collections.nCopies(2_000, "job").toArray(String[]::new));
 
-        assertThat(SweepRow.killCommand(sweeps().getFirst().queued()).split(" ", -1))
-                .hasSize(22)
-                .allMatch(word -> word.length() < 16_384);
+        List<String> words =
+                List.of(SweepRow.killCommand(sweeps().getFirst().queued()).split(" ", -1));
+
+        assertThat(words).startsWith("corelink", "kill").hasSize(22).allMatch(word -> word.length() < 16_384);
+        assertThat(words.stream().skip(2).flatMap(word -> Stream.of(word.split(",", -1))))
+                .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 2_000)
+                        .mapToObj(number -> "ws1/" + number)
+                        .toList());
     }
 }
