@@ -3,6 +3,8 @@
 import { clock } from './time.js';
 
 const viewOf = (page) => page.querySelector('.views [aria-current=page]')?.dataset.view;
+// A refresh of the rows can put the other view's markup into the page, but not its scripts.
+const loadedView = viewOf(document);
 const wallClock = document.querySelector('.wall-clock');
 const lost = document.querySelector('.wall-lost');
 const badge = document.getElementById('connection');
@@ -17,7 +19,7 @@ async function choose() {
   const response = await fetch(location.href, { cache: 'no-store' });
   const fresh = viewOf(new DOMParser().parseFromString(await response.text(), 'text/html'));
   // The sign-in page has no views.
-  if (fresh && fresh !== viewOf(document)) location.reload();
+  if (fresh && fresh !== loadedView) location.reload();
 }
 
 // If the server does not answer, the next change of the rows asks again.

@@ -18,7 +18,6 @@ import org.corelink.node.gpu.source.GpuSource;
 import org.corelink.node.gpu.source.ProcOwners;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.shared.Impure;
-import org.jspecify.annotations.Nullable;
 
 /** The GPUs of the demo's own node. Each is busy while the queue has given it to a real process. One thread. */
 @Impure
@@ -29,28 +28,33 @@ public final class PretendGpus implements GpuSource {
     /** Until then, the process can still be the shell that starts the command. */
     private static final Duration STARTUP = Duration.ofSeconds(2);
 
-    private final Function<Duration, Map<Integer, Long>> users;
+    private final Function<Duration, Map<Integer, List<Long>>> users;
     private final ProcOwners owners = new ProcOwners(LinuxProcess.PROC);
 
-    /** @param users the ID of the process that has had each GPU for some time */
-    public PretendGpus(Function<Duration, Map<Integer, Long>> users) {
+    /** @param users the IDs of the processes that have had each GPU for some time */
+    public PretendGpus(Function<Duration, Map<Integer, List<Long>>> users) {
         this.users = users;
     }
 
     @Override
     public GpuSample sample() {
-        Map<Integer, Long> pids = users.apply(STARTUP);
+        Map<Integer, List<Long>> pids = users.apply(STARTUP);
         return GpuSample.of(IntStream.range(0, COUNT)
-                        .mapToObj(index -> gpu(index, pids.get(index)))
+                        .mapToObj(index -> gpu(index, pids.getOrDefault(index, List.of())))
                         .toList())
                 .from(new GpuSample.Origin("pretend", "this is a demo", null));
     }
 
-    private Gpu gpu(int index, @Nullable Long pid) {
-        GpuProcess.Owner owner = pid == null ? GpuProcess.Owner.UNKNOWN : owners.owner(pid);
-        boolean isUsed = pid != null && owner.running() != null;
+    private Gpu gpu(int index, List<Long> pids) {
+        int memoryEach = CARD.memoryMiB * (4 + index % 4) / 10 / Math.max(1, pids.size());
+        List<GpuProcess> processes = pids.stream()
+                .map(pid ->
+                        new GpuProcess(pid, GpuProcess.Type.COMPUTE, memoryEach, owners.owner(pid), ProcessKind.JOB))
+                .filter(process -> process.owner().running() != null)
+                .toList();
+        boolean isUsed = !processes.isEmpty();
         double load = isUsed ? 0.88 + 0.07 * Math.sin(Instant.now().getEpochSecond() / 7.0 + index) : 0;
-        int memory = isUsed ? CARD.memoryMiB * (4 + index % 4) / 10 : 0;
+        int memory = memoryEach * processes.size();
         GpuReading values = new GpuReading(
                 (int) (100 * load),
                 memory,
@@ -61,9 +65,7 @@ public final class PretendGpus implements GpuSource {
                 null,
                 SimulatedGpu.smMhz(CARD, load),
                 CARD.memoryMhz);
-        List<GpuProcess> processes = pid != null && isUsed
-                ? List.of(new GpuProcess(pid, GpuProcess.Type.COMPUTE, memory, owner, ProcessKind.JOB))
-                : List.of();
+
         GpuInventory inventory = SimulatedInventory.of(CARD, 0, index, 16);
         return new Gpu(inventory, new GpuReading(values.values(), Set.of(), processes), GpuCondition.WORKING)
                 .withModel("Pretend GPU");

@@ -3,6 +3,7 @@ package org.corelink.job.local;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -206,16 +207,19 @@ public final class JobRecorder implements AutoCloseable {
         return book.ofNumber(number).map(job -> job.checkpoint(boot()).stored()).map(StoredRequest::runner);
     }
 
-    /** The process ID of the command that {@code corelink run} has given each GPU to, if it started this long ago. */
-    public synchronized Map<Integer, Long> commandsByGpu(Duration age) {
+    /** The process IDs of the commands that {@code corelink run} has given each GPU to, if they started this long ago. */
+    public synchronized Map<Integer, List<Long>> commandsByGpu(Duration age) {
         Instant latest = clock.get().time().minus(age);
-        Map<Integer, Long> commands = new HashMap<>();
+        Map<Integer, List<Long>> commands = new HashMap<>();
         for (OpenJob job : book.open()) {
             RunningProcess process = job.runProcess();
             if (process != null
                     && host.isRunning(process)
                     && job.toRecord().begin().isBefore(latest)) {
-                job.toRecord().givenGpus().forEach(gpu -> commands.put(gpu, process.pid()));
+                job.toRecord()
+                        .givenGpus()
+                        .forEach(gpu -> commands.computeIfAbsent(gpu, _ -> new ArrayList<>())
+                                .add(process.pid()));
             }
         }
         return commands;
