@@ -235,8 +235,9 @@ async function connect() {
       }
     }
     if (isForOtherPart) continue;
-    setBadge('lost');
+    await turn; // an update that is still being unpacked would make the page look live again
     do {
+      setBadge('lost');
       const wait = RETRY_MS[Math.min(failures++, RETRY_MS.length - 1)];
       await new Promise((done) => setTimeout(done, wait * (0.5 + Math.random() / 2)));
     } while (!(await catchUp()));

@@ -87,7 +87,8 @@ class WallDisplayIT {
                         .isEmpty();
                 assertThat(browser.run("return document.documentElement.scrollHeight <= innerHeight"))
                         .isEqualTo(true);
-                // Before its names are measured, which are not drawn then.
+                assertThat(browser.run("return document.querySelector('.figure.online').getBoundingClientRect().right <= innerWidth")).isEqualTo(true);
+// Before its names are measured, which are not drawn then.
                 browser.picture(PICTURES.resolve("wall-" + simulated + ".png"));
                 if (simulated > 30) {
                     browser.await(
