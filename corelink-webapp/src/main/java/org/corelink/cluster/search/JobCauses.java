@@ -48,7 +48,7 @@ public final class JobCauses {
                 .toList();
     }
 
-    /** For {@code kill} and {@code rerun}, these words have always been parts of names. This is the term to write instead; empty if the search has none. */
+    /** For scripts, {@code kill} and {@code rerun}, these words have always been parts of names. This is the term to write instead; empty if the search has none. */
     public static Optional<String> keyedTerm(String search) {
         return SHOWN.matcher(search)
                 .results()

@@ -171,7 +171,7 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
     @Override
     Predicate<SearchedJob> term() throws QueryException {
         int start = at;
-        Optional<String> cause = bareWords.isStrict() ? Optional.empty() : shownCause();
+        Optional<String> cause = bareWords.findsResults() ? shownCause() : Optional.empty();
         if (cause.isPresent()) {
             return textOrCause(cause.get());
         }
@@ -210,7 +210,7 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
     }
 
     private Predicate<SearchedJob> textOrCause(String words) {
-        return bareWords.isStrict() || !JobCauses.SHOWN.matcher(words).matches()
+        return !bareWords.findsResults() || !JobCauses.SHOWN.matcher(words).matches()
                 ? text(words)
                 : text(words).or(JobCauses.matching(words));
     }
@@ -219,7 +219,7 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
         if (STATES.contains(word)) {
             return ofStateWord(word);
         }
-        String state = word.equals(JobCauses.SUCCEEDED) && !bareWords.isStrict() ? word : SYNONYMS.get(word);
+        String state = word.equals(JobCauses.SUCCEEDED) && bareWords.findsResults() ? word : SYNONYMS.get(word);
         if (state != null) {
             if (bareWords.isInName(word)) {
                 findings.doubts.add("\"" + word + "\" is both a state and part of a job's name. Write state:" + word

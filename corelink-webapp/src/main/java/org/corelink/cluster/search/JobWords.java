@@ -12,18 +12,26 @@ import java.util.stream.Stream;
  * @param ids the short IDs that a word stands for; none if it isn't the ID of a job
  * @param sweeps the sweep of the job with an ID; empty if there is none
  * @param jobs those that are searched
- * @param isStrict whether the command changes jobs. It then refuses a word that could select more than was meant
  */
 public record JobWords(
         Function<String, List<String>> ids,
         Function<String, Optional<String>> sweeps,
         List<? extends SearchedJob> jobs,
-        boolean isStrict) {
+        Mode mode) {
+    public enum Mode {
+        /** A word also finds the results that lists show, such as {@code oom} and {@code succeeded}. */
+        INTERACTIVE,
+        /** Those words are only text, because scripts select jobs by such names. */
+        SCRIPT,
+        /** The same for a command that changes jobs. It refuses a word that could select more than was meant. */
+        STRICT
+    }
+
     /** For the web UI and the API, where each word is also text. */
-    public static final JobWords LOOSE = loose(List.of());
+    public static final JobWords LOOSE = loose(List.of(), Mode.SCRIPT);
 
     /** The same, where {@code sweep:} takes the ID of one of these jobs. */
-    public static JobWords loose(List<? extends SearchedJob> jobs) {
+    public static JobWords loose(List<? extends SearchedJob> jobs, Mode mode) {
         return new JobWords(
                 _ -> List.of(),
                 id -> jobs.stream()
@@ -31,7 +39,15 @@ public record JobWords(
                         .map(SearchedJob::sweep)
                         .findFirst(),
                 List.of(),
-                false);
+                mode);
+    }
+
+    boolean isStrict() {
+        return mode == Mode.STRICT;
+    }
+
+    boolean findsResults() {
+        return mode == Mode.INTERACTIVE;
     }
 
     /** The jobs with this ID; empty if it isn't one. A number that this node hasn't used can be that of another node's job. */
@@ -46,7 +62,7 @@ public record JobWords(
     /** The jobs that a word names as a whole, so that {@code lr-1} spares {@code lr-10}; empty if it's to be taken as part of a text. */
     Optional<Predicate<SearchedJob>> named(String word) {
         return ofId(word)
-                .or(() -> isStrict
+                .or(() -> isStrict()
                         ? ifAnyMatches(
                                 job -> Stream.of(Stream.of(job.name(), job.user()), job.otherNames(), job.hosts())
                                         .flatMap(names -> names)

@@ -20,6 +20,7 @@ import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.search.JobCauses;
 import org.corelink.cluster.search.JobWords;
+import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
@@ -45,7 +46,6 @@ import org.corelink.ui.terminal.CommandSyntax;
 @Impure
 public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Instant now, SlurmLookup slurm) {
     private static final Pattern ID = Pattern.compile("(?!(?i:[-!]?sweep!?[:=]))(?:([^/\\s,]++)/)?([0-9]{1,18})");
-    private static final String BY_RESULT = "To select jobs by their result, write ";
 
     /** The longer prefix is for a cluster that has a node named slurm. */
     private static final Pattern SLURM_ID = Pattern.compile("(?i)slurm(-job)?/(" + SlurmRow.ID + ")");
@@ -430,22 +430,28 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
         return JobList.of(tracker, period, view, now).with(slurm, view);
     }
 
-    /** The entries that match a search. A word that is the ID of a job means only that job. See {@link JobWords} for {@code isStrict}. */
-    JobList filter(JobList list, String search, boolean isStrict) throws CommandException {
+    /** The entries that match a search. A word that is the ID of a job means only that job. */
+    JobList filter(JobList list, String search, Mode mode) throws CommandException {
         try {
             return list.search(
-                    search, caller.person(), view, jobs -> new JobWords(this::shortIds, this::sweepOf, jobs, isStrict));
+                    search, caller.person(), view, jobs -> new JobWords(this::shortIds, this::sweepOf, jobs, mode));
         } catch (IllegalArgumentException e) {
             throw CommandException.usage(
-                    isStrict ? withKeyedTerm(String.valueOf(e.getMessage()), search) : String.valueOf(e.getMessage()));
+                    mode == Mode.STRICT
+                            ? withKeyedTerm(String.valueOf(e.getMessage()), search)
+                            : String.valueOf(e.getMessage()));
         }
     }
 
     /** Adds how {@code kill} and {@code rerun} select a result, if the search seems to mean one. */
     static String withKeyedTerm(String message, String search) {
-        return JobCauses.keyedTerm(search)
-                .map(term -> message.replaceFirst("(?<!\\.)$", ".") + " " + BY_RESULT + term)
+        return adviceOnResults(search)
+                .map(advice -> message.replaceFirst("(?<!\\.)$", ".") + " " + advice)
                 .orElse(message);
+    }
+
+    static Optional<String> adviceOnResults(String search) {
+        return JobCauses.keyedTerm(search).map(term -> "To select jobs by their result, write " + term);
     }
 
     private Optional<String> sweepOf(String word) {
@@ -503,15 +509,18 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
 
     /** The jobs that a command acts on. A word that has a hint is refused, because {@code -idle} would select every job. */
     JobList search(JobList list, List<String> words, boolean isStrict) throws CommandException {
-        if (isStrict && words.stream().anyMatch(String::isBlank)) {
+        return search(list, words, isStrict ? Mode.STRICT : Mode.SCRIPT);
+    }
+
+    JobList search(JobList list, List<String> words, Mode mode) throws CommandException {
+        if (mode == Mode.STRICT && words.stream().anyMatch(String::isBlank)) {
             throw CommandException.usage(
                     "One of the arguments is empty, so the search could match too many jobs. Check your variables.");
         }
         requireSlurmsList();
-        JobList found = filter(list, String.join(" ", words), isStrict);
+        JobList found = filter(list, String.join(" ", words), mode);
         if (!found.hints().isEmpty()) {
-            throw CommandException.usage(JobCauses.keyedTerm(String.join(" ", words))
-                    .map(term -> BY_RESULT + term)
+            throw CommandException.usage(adviceOnResults(String.join(" ", words))
                     .orElse(found.hints().getFirst()));
         }
         return found.filter(entry -> caller.mayView()

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
+import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
@@ -64,7 +65,7 @@ public record JobsAction(
         }
         JobList all = ids.isEmpty() ? jobs.list(options.period()) : jobs.listWith(ids);
         JobList found = ids.isEmpty()
-                ? options.limit(jobs.filter(all, search, false))
+                ? options.limit(jobs.filter(all, search, options.searchMode()))
                 : all.filter(entry -> JobLookup.ids(entry).stream().anyMatch(ids::contains));
         List<String> notes = new ArrayList<>();
         if (found.entries().isEmpty() && search.matches("[0-9]{1,18}")) {
@@ -73,12 +74,15 @@ public record JobsAction(
             notes.add(JobTable.hints(found));
             notes.addAll(options.omissions(found, ids.isEmpty() ? countOlder(found, search, options) : 0));
             notes.add(advice(found));
-            notes.add(cutShort(options.limit(all), search, "time-limit", "their time limit"));
-            notes.add(cutShort(options.limit(all), search, "preempted", "preemption"));
+            notes.add(cutShort(all, search, options, "time-limit", "their time limit"));
+            notes.add(cutShort(all, search, options, "preempted", "preemption"));
             notes.add(
                     found.entries().isEmpty()
                             ? jobs.adviceOnNames(List.of(search)).strip()
                             : "");
+        }
+        if (found.entries().isEmpty() && options.searchMode() == Mode.SCRIPT && options.form() != Form.JSON) {
+            JobLookup.adviceOnResults(search).ifPresent(notes::add);
         }
         if (ids.isEmpty() && jobs.slurm().isEngine()) {
             jobs.slurm().failure().ifPresent(notes::add);
@@ -88,15 +92,17 @@ public record JobsAction(
     }
 
     /** Such jobs are stopped, but somebody who looks for failures wants to know of them. */
-    private String cutShort(JobList all, String search, String cause, String text) throws CommandException {
+    private String cutShort(JobList all, String search, JobsOptions options, String cause, String text)
+            throws CommandException {
         String other = search.replaceFirst("(?<!\\S)(?<!not )(?:state:)?failed(?!\\S)", "cause:" + cause);
         Set<JobEntry> listed = Collections.newSetFromMap(new IdentityHashMap<>());
-        JobList stopped = all.filter(entry -> !other.equals(search) && entry.state() == JobEntry.State.STOPPED);
+        JobList stopped =
+                options.limit(all).filter(entry -> !other.equals(search) && entry.state() == JobEntry.State.STOPPED);
         if (stopped.entries().isEmpty()) {
             return "";
         }
-        listed.addAll(jobs.filter(stopped, search, false).entries());
-        long count = jobs.filter(stopped, other, false).entries().stream()
+        listed.addAll(jobs.filter(stopped, search, options.searchMode()).entries());
+        long count = jobs.filter(stopped, other, options.searchMode()).entries().stream()
                 .filter(entry -> !listed.contains(entry))
                 .count();
         return count == 0
@@ -110,7 +116,7 @@ public record JobsAction(
         return options.form() == Form.PIPED && options.isUsualPeriod()
                 ? Math.max(
                         0,
-                        jobs.filter(jobs.list(JobPeriod.DAY), search, false)
+                        jobs.filter(jobs.list(JobPeriod.DAY), search, options.searchMode())
                                         .entries()
                                         .size()
                                 - found.entries().size())

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.Quantity;
+import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
@@ -76,6 +77,13 @@ public record JobsOptions(
             throw CommandException.usage("Use only one of --long, --quiet and --json.");
         }
         return chosen.stream().findFirst().orElse(terminal.columns().isPresent() ? Form.TERMINAL : Form.PIPED);
+    }
+
+    /** {@code -q} and {@code --json} select the same jobs in a terminal as in a script. */
+    Mode searchMode() {
+        return terminal.columns().isPresent() && (form == Form.TERMINAL || form == Form.LONG)
+                ? Mode.INTERACTIVE
+                : Mode.SCRIPT;
     }
 
     /** Leaves out the jobs that ended too early. */

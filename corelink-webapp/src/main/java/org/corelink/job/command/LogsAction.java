@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
@@ -112,7 +113,7 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
 
     /** A whole name goes before a part of one, so {@code lr-1} doesn't give the log of {@code lr-10}. */
     private LocalReply search() throws CommandException {
-        List<Job> own = jobs.search(jobs.list(JobPeriod.ALL), arguments.words(), false).entries().stream()
+        List<Job> own = jobs.search(jobs.list(JobPeriod.ALL), arguments.words(), Mode.INTERACTIVE).entries().stream()
                 .flatMap(entry -> Stream.ofNullable(entry.status()))
                 .map(JobStatus::job)
                 .filter(job -> job.isDetached()

@@ -132,15 +132,15 @@ public record JobList(
     }
 
     /**
-     * The entries that match a search, with the reader's own first.
+     * The entries that match a search in the web UI, with the reader's own first.
      *
      * @throws IllegalArgumentException with a message for people, without a final period
      */
     public JobList search(String search, @Nullable String reader, ClusterView view) {
-        return search(search, reader, view, JobWords::loose);
+        return search(search, reader, view, jobs -> JobWords.loose(jobs, JobWords.Mode.INTERACTIVE));
     }
 
-    /** The same for a command, whose words can depend on the jobs that there are. */
+    /** The same for the API or a command, whose words can depend on the jobs that there are. */
     public JobList search(
             String search, @Nullable String reader, ClusterView view, Function<List<ListedJob>, JobWords> words) {
         Map<NodeId, NodeView> nodes = view.byId();

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import org.corelink.cluster.search.JobQuery;
+import org.corelink.cluster.search.JobWords;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmLookup;
@@ -48,7 +49,9 @@ public final class JobListResource {
             JobList all = JobList.of(tracker, period, snapshot.view(), snapshot.time())
                     .with(SlurmLookup.recent(slurm, tracker, snapshot.view(), reader), snapshot.view())
                     .endedSince(since);
-            return JobListJson.write(Call.read(() -> all.search(search, reader, snapshot.view())), snapshot.view());
+            JobList found = Call.read(() ->
+                    all.search(search, reader, snapshot.view(), jobs -> JobWords.loose(jobs, JobWords.Mode.SCRIPT)));
+            return JobListJson.write(found, snapshot.view());
         };
         try {
             return call.answer(

@@ -287,17 +287,30 @@ class JobsActionTest {
         findings = JobFindings.NONE.with(cause);
         add(2, "anna", "", Duration.ofMinutes(5), 1);
 
-        for (String search : List.of(
-                cause.describe(),
-                '"' + cause.describe() + '"',
-                "cause:" + cause.describe() + " mine",
-                "cause:" + EnumWords.of(kind))) {
+        for (String search : List.of(cause.describe(), '"' + cause.describe() + '"')) {
+            assertOnlyATerminalFinds(search, "ws1/2");
+        }
+        for (String search : List.of("cause:" + cause.describe() + " mine", "cause:" + EnumWords.of(kind))) {
             assertThat(jobs("anna", false, "-q", search).lines()).as(search).containsExactly("ws1/2");
         }
         assertThat(selected('"' + cause.describe() + '"')).isEmpty();
         assertThat(selected(JobCauses.keyedTerm(cause.describe()).orElseThrow()))
                 .containsExactly("hit");
         assertThat(selected("-cause:" + cause.describe())).containsExactly("train.py");
+    }
+
+    private void assertOnlyATerminalFinds(String search, String id) throws Exception {
+        assertThat(jobs("anna", true, search))
+                .as(search)
+                .containsOnlyOnce("ws1/")
+                .contains(id);
+        assertThat(jobs("anna", true, "-q", search) + jobs("anna", false, "-q", search))
+                .as(search)
+                .isEmpty();
+        assertThat(jobs("anna", true, "--json", search) + jobs("anna", false, "--long", search))
+                .doesNotContain(id);
+        assertThat(reply("anna", false, search).error())
+                .contains(JobCauses.keyedTerm(search).orElseThrow());
     }
 
     @Test
@@ -309,8 +322,8 @@ class JobsActionTest {
         add(3, "anna", "", Duration.ofMinutes(5), 0);
 
         assertThat(jobs("anna", false, "-q", "sweep:ws1/2").lines()).containsExactly("ws1/3", "ws1/2");
-        assertThat(jobs("anna", false, "-q", "succeeded").lines()).containsExactly("ws1/3");
-        assertThat(jobs("anna", false, "-q", "exit code 1").lines()).containsExactly("ws1/2");
+        assertOnlyATerminalFinds("succeeded", "ws1/3");
+        assertOnlyATerminalFinds("exit code 1", "ws1/2");
         for (String search : List.of("state:succeeded", "sweep:s1", "sweep:2", "sweep=ws1/2")) {
             assertThat(selected(search)).as(search).containsExactly("seeds");
         }
