@@ -31,6 +31,7 @@ class RoutesIT extends SharedConsole {
         jobs/                               | 404 | Page not found
         jobs/no-such-node/1                 | 404 | Page not found
         jobs/slurm/7                        | 200 | slurm/7
+        jobs?sweep=4dd49758891b7aae-9       | 200 | Search for its jobs by name
         WEB-INF/web.xml                     | 404 | Page not found
         META-INF/MANIFEST.MF                | 404 | Page not found
         assets/no-such-script.js            | 404 | Page not found

@@ -53,6 +53,10 @@ import org.jspecify.annotations.Nullable;
 @RequestScoped
 @Impure
 public class JobsPage {
+    private static final String UNKNOWN_SWEEP =
+            "This link's sweep wasn't found, so the list isn't limited to it. It may be older than this period, or"
+                    + " from a release before 0.03.2. Search for its jobs by name";
+
     private static final int PAGE_SIZE = 100;
     private static final int NEAR_PAGES = 10;
 
@@ -387,7 +391,10 @@ public class JobsPage {
     }
 
     public List<String> getHints() {
-        return found.hints();
+        return open != null || parameter("sweep").isEmpty()
+                ? found.hints()
+                : Stream.concat(Stream.of(UNKNOWN_SWEEP), found.hints().stream())
+                        .toList();
     }
 
     public String getFault() {
