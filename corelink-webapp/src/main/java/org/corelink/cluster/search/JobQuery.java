@@ -4,11 +4,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import org.corelink.cluster.ClusterView;
 import org.jspecify.annotations.Nullable;
 
 /** A search for jobs. It has the grammar of a {@link Query}. Invalid text gives an {@link IllegalArgumentException} with a message for people. */
 public final class JobQuery {
+    private static final Pattern KEY_BEFORE_ID = Pattern.compile("(?i)[-!]?(?:sweep|args)!?[:=]");
+    private static final Pattern FAILED = Pattern.compile("(?<!\\S)(?<!not )(?:state:)?failed(?!\\S)");
 
     private final List<List<Predicate<SearchedJob>>> alternatives;
     private final JobQueryReader.Findings findings = new JobQueryReader.Findings();
@@ -43,6 +46,16 @@ public final class JobQuery {
     /** Refuses only what is invalid in every cluster. */
     public static JobQuery parse(String text) {
         return new JobQuery(text, null, null, JobWords.LOOSE);
+    }
+
+    /** Whether a word that looks like a job's ID is a term, such as {@code sweep:ws2/17} or {@code args:fold/3}. */
+    public static boolean isKeyedTerm(String word) {
+        return KEY_BEFORE_ID.matcher(word).lookingAt();
+    }
+
+    /** The search with a cause in place of {@code failed}; unchanged if it doesn't ask for failures. */
+    public static String replaceFailed(String text, String cause) {
+        return FAILED.matcher(text).replaceFirst("cause:" + cause);
     }
 
     /** As {@link Query#conversions}. */

@@ -19,6 +19,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.search.JobCauses;
+import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords;
 import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.gossip.NodeId;
@@ -45,7 +46,7 @@ import org.corelink.ui.terminal.CommandSyntax;
 /** Finds the jobs that the caller of a local command names. */
 @Impure
 public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Instant now, SlurmLookup slurm) {
-    private static final Pattern ID = Pattern.compile("(?!(?i:[-!]?sweep!?[:=]))(?:([^/\\s,]++)/)?([0-9]{1,18})");
+    private static final Pattern ID = Pattern.compile("(?:([^/\\s,]++)/)?([0-9]{1,18})");
 
     /** The longer prefix is for a cluster that has a node named slurm. */
     private static final Pattern SLURM_ID = Pattern.compile("(?i)slurm(-job)?/(" + SlurmRow.ID + ")");
@@ -73,7 +74,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
     public static boolean areIds(List<String> words) {
         return !split(words).isEmpty()
                 && split(words).stream()
-                        .allMatch(word -> ID.matcher(word).matches()
+                        .allMatch(word -> (ID.matcher(word).matches() && !JobQuery.isKeyedTerm(word))
                                 || SLURM_ID.matcher(word).matches());
     }
 

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
+import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
@@ -94,7 +95,7 @@ public record JobsAction(
     /** Such jobs are stopped, but somebody who looks for failures wants to know of them. */
     private String cutShort(JobList all, String search, JobsOptions options, String cause, String text)
             throws CommandException {
-        String other = search.replaceFirst("(?<!\\S)(?<!not )(?:state:)?failed(?!\\S)", "cause:" + cause);
+        String other = JobQuery.replaceFailed(search, cause);
         Set<JobEntry> listed = Collections.newSetFromMap(new IdentityHashMap<>());
         JobList stopped =
                 options.limit(all).filter(entry -> !other.equals(search) && entry.state() == JobEntry.State.STOPPED);

@@ -342,6 +342,9 @@ class JobsActionTest {
         assertThat(jobs("anna", false, "-q", "args:seed=2").lines()).containsExactly("ws1/2");
         assertThat(jobs("ben", false, "-q", "args:secret") + jobs("anna", false, "-q", "args:sec"))
                 .isEmpty();
+        assertThat(jobs("anna", false, "-q", "args:fold/3"))
+                .as("not a job of the node args:fold")
+                .isEmpty();
         assertThat(reply("anna", false, "secret").error()).contains("args:secret");
         assertThat(jobs("ben", true, "failed") + jobs("anna", false, "failed")).doesNotContain("--seed");
     }
