@@ -18,6 +18,7 @@ final class GpuHost implements AutoCloseable {
     private final Path folder;
     private final Process network;
     private final String idleGpus;
+    private Path image;
     private Process console;
     private int starts;
 
@@ -27,7 +28,13 @@ final class GpuHost implements AutoCloseable {
      * @param gpus their number; all are equal and unused
      */
     GpuHost(Path folder, int gpus) throws IOException, InterruptedException {
+        this(folder, gpus, AssembledImage.FOLDER);
+    }
+
+    /** The same with the server of another build. */
+    GpuHost(Path folder, int gpus, Path image) throws IOException, InterruptedException {
         this.folder = folder;
+        this.image = image;
         idleGpus = installDriver(folder, gpus);
         network = new ProcessBuilder("unshare", "--net", "sh", "-c", "ip link set lo up && echo ready && exec cat")
                 .start();
@@ -61,7 +68,7 @@ final class GpuHost implements AutoCloseable {
     /** The same behind a command such as {@code unshare}, and with more options. */
     void startConsole(List<String> wrapper, List<String> options) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(in(wrapper));
-        builder.command().addAll(AssembledImage.serve(AssembledImage.FOLDER, 8_443));
+        builder.command().addAll(AssembledImage.serve(image, 8_443));
         builder.command().addAll(List.of("--data", data().toString()));
         builder.command().addAll(options);
         builder.environment().put("LD_LIBRARY_PATH", folder.toString());
@@ -70,6 +77,13 @@ final class GpuHost implements AutoCloseable {
         eventually(() -> assertThat(Shell.run(in(List.of("bash", "-c", ": <>/dev/tcp/127.0.0.1/27104"))))
                 .as("%s", Files.readString(log))
                 .endsWith("0"));
+    }
+
+    /** Restarts the server with this build. */
+    void upgrade() throws IOException {
+        stopConsole();
+        image = AssembledImage.FOLDER;
+        startConsole();
     }
 
     Path data() {

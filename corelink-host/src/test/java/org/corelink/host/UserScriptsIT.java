@@ -1,0 +1,184 @@
+package org.corelink.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.testing.Eventually.eventually;
+import static org.corelink.testing.ExpectedFailure.expectFailure;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.corelink.host.release.Artifacts;
+import org.corelink.host.release.Shell;
+import org.corelink.testing.NeedsMachinePids;
+import org.corelink.testing.NeedsPrograms;
+import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Prerequisites;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A viewer runs the scripts in {@code user-scripts} against real releases and this build, and gets the same output and exit codes. Those releases
+ * would take a sandbox's PID namespace for a container's.
+ */
+@NeedsRoot
+@NeedsMachinePids
+@NeedsPrograms({"gcc", "curl", "jq"})
+@Prerequisites({"a50f5de9", "6a7261e4"})
+class UserScriptsIT {
+    private static final String OLDER = "a50f5de9";
+    private static final String LATEST = "6a7261e4";
+    private static final String USER = AdministratorAccount.NAME;
+    private static final String TOKEN = "0123456789abcdef".repeat(4);
+
+    private static final String FOREGROUND_TRY = "sweep after a foreground try:";
+    private static final String FIXED_TRY = "sweep after a fixed try:";
+    private static final String TIMEOUT = "wait after a timeout:";
+
+    /** This sentence for people now mentions the traceback. */
+    private static final String REWORDED = "recipe pipe with JSON: lines.0.jobs.0.detail ";
+
+    private static List<String> older;
+    private static Facts latest;
+    private static Facts current;
+
+    /** What the scripts got from a build, and then from this build with that one's data. */
+    private record Facts(List<String> own, List<String> upgraded) {}
+
+    @BeforeAll
+    static void runScripts(@TempDir Path directory) throws Exception {
+        try (var _ = AdministratorAccount.create()) {
+            shell("cp -r src/test/resources/user-scripts \"$0\"", directory);
+            Path image = AssembledImage.copyForEverybody(directory);
+            try (Node node = new Node(directory.resolve(OLDER), copy(OLDER, directory))) {
+                older = node.run(OLDER);
+            }
+            latest = runAndUpgrade(directory.resolve(LATEST), copy(LATEST, directory), image);
+            current = runAndUpgrade(directory.resolve("current"), image, image);
+        }
+    }
+
+    /** This also covers 0.03.0, because the later release stands where they differ. */
+    @Test
+    void scriptsGetWhatTheLatestReleaseGave() {
+        List<String> exceptions = List.of(FOREGROUND_TRY, FIXED_TRY, TIMEOUT, REWORDED);
+        assertThat(latest.own).contains("API search oom: prints zoom", "wait for a name: exit code 0");
+        assertKept(
+                latest.own.stream()
+                        .filter(fact -> exceptions.stream().noneMatch(fact::startsWith))
+                        .toList(),
+                current.own);
+    }
+
+    @Test
+    void recordsAndJobFilesOfTheLatestReleaseWorkLikeNewOnes() {
+        assertThat(latest.upgraded).contains("its new log: prints training large on GPU 0 with /kept");
+        assertKept(latest.upgraded, current.upgraded);
+    }
+
+    /** The result of 0.03.1 was wrong. */
+    @Test
+    void foregroundTryDoesNotFailTheNextSweep() {
+        assertKept(step(older, FOREGROUND_TRY), current.own);
+    }
+
+    @Test
+    void fixedTryDoesNotFailTheNextSweep() {
+        List<String> expected = step(latest.own, FIXED_TRY);
+        assertKept(expected, older);
+        expectFailure(
+                "wait reports a failure from before the last complete wait", () -> assertKept(expected, current.own));
+    }
+
+    @Test
+    void interruptedWaitHidesNoFailure() {
+        List<String> expected = step(latest.own, TIMEOUT);
+        assertThat(expected).contains(TIMEOUT + " exit code 1");
+        expectFailure("an interrupted wait counts its results as given", () -> assertKept(expected, current.own));
+    }
+
+    private static List<String> step(List<String> facts, String name) {
+        return facts.stream().filter(fact -> fact.startsWith(name)).toList();
+    }
+
+    private static void assertKept(List<String> expected, List<String> actual) {
+        assertThat(expected).isNotEmpty();
+        for (String fact : expected) {
+            assertThat(step(actual, fact.substring(0, fact.indexOf(':') + 1))).contains(fact);
+        }
+    }
+
+    private static Facts runAndUpgrade(Path directory, Path from, Path to) throws Exception {
+        try (Node node = new Node(directory, from)) {
+            List<String> own = node.run(OLDER, LATEST, "before-upgrade");
+            node.host.upgrade();
+            node.image = to;
+            return new Facts(own, node.run("after-upgrade"));
+        }
+    }
+
+    private static Path copy(String release, Path directory) throws Exception {
+        Path image = directory.resolve("image-" + release);
+        shell("cp -r '" + Artifacts.applicationOf(release) + "' \"$0\"; chmod -R a+rX \"$0\"", image);
+        return image;
+    }
+
+    private static void shell(String script, Path path) throws IOException, InterruptedException {
+        assertThat(Shell.run("bash", "-ec", script, path.toString())).endsWith("\n0");
+    }
+
+    private static final class Node implements AutoCloseable {
+        private final Path home;
+        private final GpuHost host;
+        private Path image;
+
+        Node(Path directory, Path image) throws IOException, InterruptedException {
+            this.image = image;
+            home = directory.resolve("home");
+            shell("install -d -o " + USER + " \"$0\"", home);
+            host = new GpuHost(directory, 1, image);
+            shell(
+                    "cd \"$0\"/data/*; umask 077; echo " + TOKEN + " >api-tokens; echo 'viewer: user:*' >roles",
+                    host.data());
+        }
+
+        List<String> run(String... scripts) throws IOException, InterruptedException {
+            eventually(() -> assertThat(asUser("corelink nodes")).contains("H200"));
+            List<String> facts = new ArrayList<>();
+            for (String script : scripts) {
+                assertThat(asUser("bash ../../user-scripts/" + script + ".sh >facts"))
+                        .as("%s with %s", script, image)
+                        .endsWith("\n0");
+                facts.addAll(Files.readAllLines(home.resolve("facts")));
+            }
+            return facts;
+        }
+
+        private String asUser(String command) throws IOException, InterruptedException {
+            return Shell.run(new ProcessBuilder(host.in(List.of(
+                            "setpriv",
+                            "--reuid",
+                            USER,
+                            "--regid",
+                            USER,
+                            "--clear-groups",
+                            "env",
+                            "--default-signal",
+                            "-i",
+                            "HOME=" + home,
+                            "TOKEN=" + TOKEN,
+                            "PATH=" + image + "/bin:/usr/bin:/bin",
+                            "bash",
+                            "-c",
+                            command)))
+                    .directory(home.toFile()));
+        }
+
+        @Override
+        public void close() {
+            host.close();
+        }
+    }
+}
