@@ -259,11 +259,13 @@ class JobResultsIT {
     }
 
     @Test
-    void waitingForOneJobHidesNoOtherFailure() throws Exception {
+    void waitingForOneJobOfAnUnfinishedSweepHidesNoOtherFailure() throws Exception {
         String failed = node.submit(BEN, "--name missed-a sh -c 'exit 5'");
         eventually(() -> assertThat(node.field(failed, "state")).isEqualTo("failed"));
-        node.as(BEN, "corelink wait $(corelink run -d --name missed-b true)");
-        assertThat(node.as(BEN, "corelink run -d --name missed-c sleep 3; corelink wait name:missed"))
+        assertThat(node.as(
+                        BEN,
+                        "b=$(corelink run -d --name missed-b true); corelink run -d --name missed-c sleep 15;"
+                                + " corelink wait $b >/dev/null; corelink wait name:missed"))
                 .contains("(missed-a) failed")
                 .doesNotContain("missed-b")
                 .endsWith("\n5");

@@ -2,7 +2,6 @@ package org.corelink.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.testing.Eventually.eventually;
-import static org.corelink.testing.ExpectedFailure.expectFailure;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,7 +62,7 @@ class UserScriptsIT {
     /** This also covers 0.03.0, because the later release stands where they differ. */
     @Test
     void scriptsGetWhatTheLatestReleaseGave() {
-        List<String> exceptions = List.of(FOREGROUND_TRY, FIXED_TRY, TIMEOUT, REWORDED);
+        List<String> exceptions = List.of(FOREGROUND_TRY, REWORDED);
         assertThat(latest.own).contains("API search oom: prints zoom", "wait for a name: exit code 0");
         assertKept(
                 latest.own.stream()
@@ -88,15 +87,14 @@ class UserScriptsIT {
     void fixedTryDoesNotFailTheNextSweep() {
         List<String> expected = step(latest.own, FIXED_TRY);
         assertKept(expected, older);
-        expectFailure(
-                "wait reports a failure from before the last complete wait", () -> assertKept(expected, current.own));
+        assertKept(expected, current.own);
     }
 
     @Test
     void interruptedWaitHidesNoFailure() {
         List<String> expected = step(latest.own, TIMEOUT);
         assertThat(expected).contains(TIMEOUT + " exit code 1");
-        expectFailure("an interrupted wait counts its results as given", () -> assertKept(expected, current.own));
+        assertKept(expected, current.own);
     }
 
     private static List<String> step(List<String> facts, String name) {

@@ -2,28 +2,36 @@ package org.corelink.job.command;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
-import org.corelink.job.cluster.Replicas;
 import org.corelink.shared.Impure;
 import org.corelink.shared.files.StateFile;
 
 /**
  * Remembers which results {@code wait} has given each user on this node, also after a restart. Thread-safe.
  *
- * <p>A line of the file has a time in milliseconds, a job's ID and a user.
+ * <p>A line of the file has a time in milliseconds, a job's ID and a user. The ID {@code *} stands for all jobs submitted before that time.
  */
 @Impure
 public final class ReportedResults {
+    private static final String ALL = "*";
     private static final int MAX_ENTRIES = 10_000;
+    private static final int MAX_PENDING = 100;
     private static final int MAX_BYTES = 4 << 20;
 
     private final StateFile file;
 
     /** Oldest first. */
     private final SequencedMap<Key, Instant> times = new LinkedHashMap<>();
+
+    /** What each unfinished wait has printed, by its user and its start. */
+    private final SequencedMap<Wait, List<JobId>> pending = new LinkedHashMap<>();
+
+    record Wait(String user, long startMillis) {}
 
     private record Key(String job, String user) {
         Key(JobId id, String user) {
@@ -46,17 +54,38 @@ public final class ReportedResults {
         file.reportDamage(lines.size() - times.size());
     }
 
-    synchronized boolean contains(String user, JobId id) {
-        return times.containsKey(new Key(id, user));
+    /** A time in the future doesn't count. It would hide new failures after the clock was set back. */
+    synchronized boolean contains(String user, JobId id, Instant submitted, Instant now) {
+        Instant all = times.getOrDefault(new Key(ALL, user), Instant.MIN);
+        return times.containsKey(new Key(id, user)) || (!submitted.isAfter(all) && !all.isAfter(now));
+    }
+
+    /** These results only count once the wait is complete, because an interrupted one never returns their exit code. */
+    synchronized void hold(Wait wait, List<JobId> ids) {
+        if (!ids.isEmpty()) {
+            pending.computeIfAbsent(wait, _ -> new ArrayList<>()).addAll(ids);
+        }
+        if (pending.size() > MAX_PENDING) {
+            pending.pollFirstEntry();
+        }
+    }
+
+    synchronized List<JobId> takeHeld(Wait wait) {
+        return Objects.requireNonNullElse(pending.remove(wait), List.of());
     }
 
     synchronized void add(String user, List<JobId> ids, Instant now) {
         if (!ids.isEmpty()) {
             ids.forEach(id -> times.putLast(new Key(id, user), now));
-            // No wait looks further back.
-            times.values().removeIf(now.minus(Replicas.KEPT)::isAfter);
             store();
         }
+    }
+
+    /** Counts every job that was submitted until now. */
+    synchronized void addAll(String user, Instant now) {
+        times.keySet().removeIf(key -> key.user.equals(user));
+        times.putLast(new Key(ALL, user), now);
+        store();
     }
 
     private void store() {

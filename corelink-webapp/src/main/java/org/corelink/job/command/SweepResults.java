@@ -13,6 +13,7 @@ import org.corelink.job.JobResult;
 import org.corelink.job.cluster.JobBatches;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.Replicas;
+import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
@@ -48,7 +49,7 @@ public record SweepResults(ReportedResults reported, Supplier<Map<Long, RunningP
         JobLabels.Stored stored = job.labels().stored();
         return result != null
                 && !isCallersForeground(job, jobs)
-                && !reported.contains(jobs.caller().person(), JobId.of(part))
+                && !reported.contains(jobs.caller().person(), JobId.of(part), job.submitted(), jobs.now())
                 && result.cause() != JobResult.Cause.KILLED
                 && result.cause() != JobResult.Cause.CANCELLED
                 && (stored == null || stored.rerunAs().isEmpty());
@@ -67,5 +68,21 @@ public record SweepResults(ReportedResults reported, Supplier<Map<Long, RunningP
                 .filter(id -> !jobs.isHere(id)
                         || Stream.ofNullable(running.get(id.number())).noneMatch(RunningProcess::isThere))
                 .collect(Collectors.toSet());
+    }
+
+    /** A wait is complete. If its user has no job left, a sweep that follows immediately is another one. */
+    void onCompleted(ReportedResults.Wait wait, JobLookup jobs) {
+        String user = wait.user();
+        List<JobId> ids = reported.takeHeld(wait);
+        if (Stream.concat(
+                        jobs.tracker().all().stream(),
+                        jobs.slurm().unrecorded().stream().map(SlurmLookup.Unrecorded::status))
+                .noneMatch(status -> !status.state().isOver()
+                        && status.job().wasQueued()
+                        && status.job().user().equals(user))) {
+            reported.addAll(user, jobs.now());
+        } else {
+            reported.add(user, ids, jobs.now());
+        }
     }
 }

@@ -3,6 +3,7 @@ package org.corelink.job.command;
 import static org.corelink.node.usage.ExitReason.Signal.SIGKILL;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -67,8 +68,11 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
             done++;
         }
         List<JobId> rest = ids.subList(done, ids.size());
-        sweeps.reported().add(jobs.caller().person(), reported, jobs.now());
+        Instant start = ClientSteps.since(arguments).orElse(jobs.now());
+        ReportedResults.Wait wait = new ReportedResults.Wait(jobs.caller().person(), start.toEpochMilli());
+        sweeps.reported().hold(wait, reported);
         if (rest.isEmpty()) {
+            sweeps.onCompleted(wait, jobs);
             return steps.reply();
         }
         boolean isFirst = ClientSteps.since(arguments).isEmpty();
@@ -102,7 +106,7 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         }
         if (forwarded.size() < rest.size()) {
             steps.again(
-                    ClientSteps.since(arguments).orElse(jobs.now()),
+                    start,
                     jobs.now(),
                     JobSyntax.arguments(
                             arguments,

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.corelink.gossip.NodeId;
@@ -24,18 +23,20 @@ class ReportedResultsTest {
         Files.writeString(directory.resolve("reported-results"), "12 ws1\n1798718400000 ws1/17 anna lee\n");
         new ReportedResults(directory).add("ben", List.of(JobId.inSlurm("17_3")), NOW);
         ReportedResults results = new ReportedResults(directory);
-        assertThat(results.contains("anna lee", JOB)).isTrue();
-        assertThat(results.contains("ben", JOB)).isFalse();
-        assertThat(results.contains("ben", JobId.inSlurm("17_3"))).isTrue();
+        assertThat(results.contains("anna lee", JOB, NOW, NOW)).isTrue();
+        assertThat(results.contains("ben", JOB, NOW, NOW)).isFalse();
+        assertThat(results.contains("ben", JobId.inSlurm("17_3"), NOW, NOW)).isTrue();
     }
 
     @Test
-    void resultsExpireAfterAWeek() {
+    void completeWaitOnlyCoversEarlierJobs() {
         ReportedResults results = new ReportedResults(directory);
-        results.add("anna", List.of(JOB), NOW);
-        results.add("ben", List.of(JOB), NOW.plus(Duration.ofDays(6)));
-        assertThat(results.contains("anna", JOB)).isTrue();
-        results.add("ben", List.of(JOB), NOW.plus(Duration.ofDays(8)));
-        assertThat(results.contains("anna", JOB)).isFalse();
+        results.addAll("anna", NOW);
+        assertThat(results.contains("anna", JOB, NOW.minusSeconds(9), NOW)).isTrue();
+        assertThat(results.contains("anna", JOB, NOW.plusSeconds(1), NOW.plusSeconds(9)))
+                .isFalse();
+        assertThat(results.contains("anna", JOB, NOW.minusSeconds(9), NOW.minusSeconds(5)))
+                .as("after the clock was set back")
+                .isFalse();
     }
 }
