@@ -21,7 +21,7 @@ class FirewallLinesIT {
         assertThat(rulesAfter(List.of())).isEqualTo("-P INPUT ACCEPT\n0");
         assertThat(rulesAfter(lines))
                 .contains(
-                        "-A INPUT -s 192.168.1.0/24 -p tcp -m tcp --dport 8443 -j ACCEPT",
+                        "-A INPUT -s 192.168.1.0/24 -p tcp -m tcp --dport 443 -j ACCEPT",
                         "-A INPUT -s 192.168.1.0/24 -p udp -m udp --dport 47100:47101 -j ACCEPT",
                         "-A INPUT -s 192.168.1.0/24 -p tcp -m tcp --dport 47102:47103 -j ACCEPT");
     }

@@ -65,6 +65,10 @@ final class BackupCommand extends HostCommand {
             terminal.printError("This is a backup of " + folder
                     + ", not of the service. For that, use sudo and add --data /var/lib/corelink.");
         }
+        if (Files.exists(context.host().systemConfig())) {
+            terminal.printError(
+                    "The settings in " + context.host().systemConfig() + " aren't in the backup. Copy that file too.");
+        }
         if (container.isPresent()) {
             printStepsForHost(container.get(), terminal);
         } else {

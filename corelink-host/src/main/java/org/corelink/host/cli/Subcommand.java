@@ -59,7 +59,7 @@ enum Subcommand {
     ROLE(RoleAction.SYNTAX, Group.ADMIN),
     DRAIN(ReservationSyntax.DRAIN, Group.ADMIN),
     UNDRAIN(ReservationSyntax.UNDRAIN, Group.ADMIN),
-    MAY_RESTART("may-restart", Group.ADMIN, "Check whether it's safe to reboot this node", MayRestartCommand::new),
+    MAY_RESTART("may-restart", Group.ADMIN, "Hold this node for a reboot, if that is safe now", MayRestartCommand::new),
     WAKE("wake", Group.ADMIN, "Power on a node with Wake-on-LAN and wait for it", WakeCommand::new),
     GPU_REPORT("gpu-report", Group.ADMIN, "Print this node's GPU details for a support case", GpuReportCommand::new),
     GET_CA("get-ca", Group.ADMIN, "Show the CA certificate and how to trust it in browsers", GetCaCommand::new),

@@ -36,6 +36,8 @@ record PamServiceFile(String name, Path shipped) {
         try (InputStream own = Objects.requireNonNull(PamServiceFile.class.getResourceAsStream("corelink.pam"))) {
             Files.write(RegularFile.requireOrMissing(folder.resolve(DEFAULT)), own.readAllBytes());
         }
+        // Without this file, PAM logs an error for every check.
+        Files.writeString(RegularFile.requireOrMissing(folder.resolve("other")), "# No rules, so PAM denies.\n");
         return new PamServiceFile(name, folder);
     }
 

@@ -52,11 +52,6 @@ public class SitesPage {
             """.formatted(ShellWord.of(path));
     }
 
-    /** A command that creates a token on another console and prints it. */
-    public String getTokenExample() {
-        return "(umask 077; openssl rand -hex 32 | tee -a ~/.corelink/data/$(hostname)/api-tokens)";
-    }
-
     /** Which lines of the file are invalid, and why. */
     public List<String> getProblems() {
         return sites.problems();

@@ -87,8 +87,10 @@ class WallDisplayIT {
                         .isEmpty();
                 assertThat(browser.run("return document.documentElement.scrollHeight <= innerHeight"))
                         .isEqualTo(true);
-                assertThat(browser.run("return document.querySelector('.figure.online').getBoundingClientRect().right <= innerWidth")).isEqualTo(true);
-// Before its names are measured, which are not drawn then.
+                assertThat(browser.run("return document.querySelector('.figure.online').getBoundingClientRect().right"
+                                + " <= innerWidth"))
+                        .isEqualTo(true);
+                // Before its names are measured, which are not drawn then.
                 browser.picture(PICTURES.resolve("wall-" + simulated + ".png"));
                 if (simulated > 30) {
                     browser.await(
