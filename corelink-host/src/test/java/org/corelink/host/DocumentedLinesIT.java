@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.host.real.SetupIT;
+import org.corelink.host.release.DocumentedCommands;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
@@ -111,20 +112,40 @@ class DocumentedLinesIT {
 
     @Test
     void linesThatServeAreAnsweredAndEndWell() throws Exception {
-        assertThat(run("openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=gpu.example.org"
-                        + " -addext subjectAltName=DNS:gpu.example.org -out fullchain.pem -keyout privkey.pem"))
-                .endsWith("\n0");
+
         for (String line : lines().stream().filter(DocumentedLinesIT::isServing).toList()) {
             Process console = start(line);
             String health = "https://localhost:" + (isOnPort(line) ? 8443 : 443) + "/healthz";
             try {
-                // A console with --path redirects.
+
                 await(line, "[ \"$(curl -skL -o /dev/null -w '%{http_code}' " + health + ")\" = 200 ]");
                 console.destroy();
                 assertThat(console.waitFor()).as(line).isZero();
             } finally {
                 console.destroyForcibly().onExit().join();
             }
+        }
+    }
+
+    @Test
+    void settingsOfTheProxyAndNetworkGuidesWork() throws Exception {
+        assertThat(run("mkdir -m 700 .corelink && openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=gpu.example.org"
+                        + " -addext subjectAltName=DNS:gpu.example.org -out fullchain.pem -keyout privkey.pem"))
+                .endsWith("\n0");
+        Files.write(
+                home.resolve(".corelink/corelink.conf"),
+                List.of(
+                        DocumentedCommands.from("proxy.md", "port ="),
+                        DocumentedCommands.from("proxy.md", "certificate =").replace("/etc/ssl/lab", home.toString()),
+                        DocumentedCommands.from("network.md", "peer =")));
+        Process server = start("./corelink serve");
+        try {
+            await(
+                    "the server",
+                    "curl -fs --noproxy '*' --cacert fullchain.pem --resolve gpu.example.org:8443:127.0.0.1"
+                            + " https://gpu.example.org:8443/corelink/healthz");
+        } finally {
+            server.destroyForcibly().onExit().join();
         }
     }
 
@@ -231,7 +252,7 @@ class DocumentedLinesIT {
 
     @Test
     void lineThatInvitesManyNodesPrintsACommandForThem() throws Exception {
-        String invite = "corelink --invite --uses 24 --ttl 24h --json";
+        String invite = "sudo corelink --invite --uses 24 --ttl 24h --json";
         assertThat(flagForms()).contains(invite);
         Process invitation = on("exec " + invite).start();
         try (var output = invitation.inputReader()) {

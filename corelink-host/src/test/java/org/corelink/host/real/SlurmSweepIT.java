@@ -119,7 +119,7 @@ class SlurmSweepIT {
             morning.type(cd + "touch fixed; " + lines.get(7) + "; corelink wait mine; echo result$?");
             await(() -> assertThat(morning.output()).contains("Rerun this job? [y/N]"));
             morning.type("y");
-            await(() -> assertThat(morning.output()).contains("(lr-1e-3) finished", "result0"));
+            await(() -> assertThat(morning.output()).contains("(lr-1e-3) succeeded", "result0"));
         }
         assertThat(ws1.runAs("anna", cd + "cut -d' ' -f1 starts").lines())
                 .containsExactlyInAnyOrder("1e-4", "3e-4", "1e-3", "1e-3");
