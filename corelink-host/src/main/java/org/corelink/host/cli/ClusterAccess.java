@@ -273,9 +273,8 @@ final class ClusterAccess {
                 .orElse(
                         isContainerRunning
                                 ? "Its container is running. To see the log: " + host.command() + " logs"
-                                : "If it's still starting, try again. If it uses another port, add --port N. To start"
-                                        + " it: "
-                                        + startCommand());
+                                : "If it's still starting, try again. If it uses another port, add --port N."
+                                        + " To start it: " + startCommand());
     }
 
     private String startCommand() {

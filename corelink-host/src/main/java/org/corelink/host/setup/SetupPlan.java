@@ -169,8 +169,7 @@ record SetupPlan(List<NodeFacts> nodes, List<PackageFile> packages, String comma
         if (node.has("server")) {
             return Optional.of(
                     "CoreLink already runs there, in a terminal or a container. Stop it first. The service only keeps"
-                            + " the options that you saved with --save. To find its process,"
-                            + " run: "
+                            + " the options that you saved with --save. To find its process, run: "
                             + there.apply("sudo ss -ltnp sport 27104"));
         }
         if (node.has("busy-port")) {
