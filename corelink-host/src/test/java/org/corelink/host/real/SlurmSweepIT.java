@@ -131,6 +131,8 @@ class SlurmSweepIT {
     @Order(1)
     void sweepGuideWorksWithTheBuiltInQueue() throws IOException {
         followSweepGuide("builtin", "ws[123]/[0-9]+");
+        // Until this summary, the next sweep would join the batch, and its failure would get no email of its own.
+        await(TIMEOUT, () -> assertThat(ws1.run("cat mail")).contains("have ended", "1 failed"));
     }
 
     @Test
