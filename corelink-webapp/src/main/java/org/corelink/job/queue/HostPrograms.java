@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,6 +38,9 @@ public final class HostPrograms {
     private static final Set<String> AGENTS = Set.of(
             "ssh-agent", "gpg-agent", "scdaemon", "keyboxd", "dirmngr", "dbus-daemon", "dbus-launch", "dconf-service");
 
+    /** Ends the search on a node where other work starts processes all the time. */
+    private static final int MAX_SCANS = 20;
+
     private final ProcessTable table;
     private final DeviceNodes devices;
 
@@ -53,9 +57,18 @@ public final class HostPrograms {
      */
     public Optional<RunningProcess> successor(Lease lease, List<Gpu> gpus, Set<Long> waiting) {
         Search search = new Search(lease, gpus, waiting);
-        return table.scan().stream()
-                .flatMap(source -> search.look(source).stream())
-                .min(Comparator.comparingLong(RunningProcess::start));
+        Set<LinuxProcess> seen = new HashSet<>();
+        // A daemon can fork and exit between the scan and the read. Only the next scan has its child.
+        for (int scan = 0; scan < MAX_SCANS; scan++) {
+            List<LinuxProcess> added = table.scan().stream().filter(seen::add).toList();
+            Optional<RunningProcess> oldest = added.stream()
+                    .flatMap(source -> search.look(source).stream())
+                    .min(Comparator.comparingLong(RunningProcess::start));
+            if (oldest.isPresent() || added.isEmpty()) {
+                return oldest;
+            }
+        }
+        return Optional.empty();
     }
 
     /** The jobs that have processes, according to the variables that these got from the queue of the node {@code name}. */
@@ -109,7 +122,7 @@ public final class HostPrograms {
             return RunRequest.run(command).equals(variables.get(RunRequest.VARIABLE))
                     || (variables.isEmpty() && process.status().processGroup() == command.pid());
         } catch (IOException e) {
-            // It belongs to another user.
+            // It belongs to another user, or is stuck.
             return false;
         }
     }

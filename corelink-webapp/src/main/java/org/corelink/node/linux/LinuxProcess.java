@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +23,7 @@ public record LinuxProcess(Path directory) {
     private static final int MAX_ANCESTORS = 100;
 
     private static final int MAX_THREADS = 1_024;
+    private static final int MAX_EXEC_MILLIS = 2_000;
 
     /** Bytes that a process and its exited children have transferred through any file or pipe, and to and from storage. NaN is unknown. */
     public record Io(double anyBytes, double readBytes, double writtenBytes) {}
@@ -113,9 +116,21 @@ public record LinuxProcess(Path directory) {
         return variables(ProcFiles.read(directory.resolve("environ")));
     }
 
-    /** The same, but only empty if it has none or has exited. */
+    /** The same, but only empty if it has none or has exited. It waits for an {@code exec}, during which the file is empty or cut off. */
     public Map<String, String> environmentOrThrow() throws IOException {
-        return variables(ProcFiles.readUnlessGone(directory.resolve("environ")));
+        for (int attempt = 0; attempt < MAX_EXEC_MILLIS; attempt++) {
+            OptionalLong before = stackAddress();
+            String text = ProcFiles.readUnlessGone(directory.resolve("environ"));
+            if ((before.isPresent() || !text.isEmpty()) && before.equals(stackAddress())) {
+                return variables(text);
+            }
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+        }
+        throw new IOException("The process " + directory + " is still loading its program");
+    }
+
+    private OptionalLong stackAddress() {
+        return stat().map(ProcStat::stackAddress).orElse(OptionalLong.of(0));
     }
 
     private static List<String> split(String text) {

@@ -2,6 +2,7 @@ package org.corelink.node.linux;
 
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * The file {@code /proc/PID/stat} (proc_pid_stat(5)). Times are in ticks.
@@ -13,6 +14,7 @@ import java.util.OptionalInt;
  * @param childTicks CPU time of the children that it has waited for
  * @param majorFaults including those of these children
  * @param start uptime when it started
+ * @param stackAddress changes with each {@code exec}, and is empty while the kernel loads the program
  * @param exitStatus of a zombie. Other users read 0, so only another value is present
  */
 public record ProcStat(
@@ -29,6 +31,7 @@ public record ProcStat(
         int threads,
         long start,
         long residentPages,
+        OptionalLong stackAddress,
         OptionalInt exitStatus) {
     /** {@code USER_HZ}, the same on all architectures. */
     public static final double TICKS_PER_SECOND = 100;
@@ -41,7 +44,10 @@ public record ProcStat(
     private static final int NICE = 16;
     private static final int THREADS = 17;
     private static final int START = 19;
+    private static final int VIRTUAL_SIZE = 20;
     private static final int RESIDENT = 21;
+    private static final int CODE_ADDRESS = 23;
+    private static final int STACK_ADDRESS = 25;
     private static final int EXIT_STATUS = 49;
 
     /** Empty if the text is cut off or has another form. */
@@ -69,10 +75,19 @@ public record ProcStat(
                     Integer.parseInt(fields[THREADS]),
                     Long.parseLong(fields[START]),
                     Long.parseLong(fields[RESIDENT]),
+                    stackAddress(fields),
                     exitStatus == 0 ? OptionalInt.empty() : OptionalInt.of(exitStatus)));
         } catch (NumberFormatException e) {
             return Optional.empty();
         }
+    }
+
+    private static OptionalLong stackAddress(String[] fields) {
+        if (fields.length <= STACK_ADDRESS) {
+            return OptionalLong.of(0);
+        }
+        boolean isLoading = fields[CODE_ADDRESS].equals("0") && !fields[VIRTUAL_SIZE].equals("0");
+        return isLoading ? OptionalLong.empty() : OptionalLong.of(Long.parseUnsignedLong(fields[STACK_ADDRESS]));
     }
 
     private static long pair(String[] fields, int first) {

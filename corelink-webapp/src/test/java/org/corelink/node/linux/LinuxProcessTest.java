@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,22 @@ class LinuxProcessTest {
     @ValueSource(strings = {"java", "", "a) R 1 2 3 4 5 6 7 8 9 10 900 900 ", "((", "two\nlines"})
     void nameMayHoldAnything(String name) {
         assertThat(ProcStat.parse(stat(name)))
-                .contains(new ProcStat(4711, name, 'S', 1, 34_816, 7, 2, 70, 13, 0, 42, 777, 99, OptionalInt.empty()));
+                .contains(new ProcStat(
+                        4711,
+                        name,
+                        'S',
+                        1,
+                        34_816,
+                        7,
+                        2,
+                        70,
+                        13,
+                        0,
+                        42,
+                        777,
+                        99,
+                        OptionalLong.of(0),
+                        OptionalInt.empty()));
     }
 
     @ParameterizedTest
