@@ -112,12 +112,10 @@ class DocumentedLinesIT {
 
     @Test
     void linesThatServeAreAnsweredAndEndWell() throws Exception {
-
         for (String line : lines().stream().filter(DocumentedLinesIT::isServing).toList()) {
             Process console = start(line);
             String health = "https://localhost:" + (isOnPort(line) ? 8443 : 443) + "/healthz";
             try {
-
                 await(line, "[ \"$(curl -skL -o /dev/null -w '%{http_code}' " + health + ")\" = 200 ]");
                 console.destroy();
                 assertThat(console.waitFor()).as(line).isZero();

@@ -264,8 +264,9 @@ class JobResultsIT {
         eventually(() -> assertThat(node.field(failed, "state")).isEqualTo("failed"));
         assertThat(node.as(
                         BEN,
-                        "b=$(corelink run -d --name missed-b true); corelink run -d --name missed-c sleep 15;"
-                                + " corelink wait $b >/dev/null; corelink wait name:missed"))
+                        "b=$(corelink run -d --name missed-b true); corelink run -d --name missed-c"
+                                + " sh -c 'until [ -e missed-go ]; do sleep 0.1; done';"
+                                + " corelink wait $b >/dev/null; touch missed-go; corelink wait name:missed"))
                 .contains("(missed-a) failed")
                 .doesNotContain("missed-b")
                 .endsWith("\n5");

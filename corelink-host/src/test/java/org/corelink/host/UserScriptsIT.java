@@ -33,8 +33,6 @@ class UserScriptsIT {
     private static final String TOKEN = "0123456789abcdef".repeat(4);
 
     private static final String FOREGROUND_TRY = "sweep after a foreground try:";
-    private static final String FIXED_TRY = "sweep after a fixed try:";
-    private static final String TIMEOUT = "wait after a timeout:";
 
     /** This sentence for people now mentions the traceback. */
     private static final String REWORDED = "recipe pipe with JSON: lines.0.jobs.0.detail ";
@@ -63,7 +61,12 @@ class UserScriptsIT {
     @Test
     void scriptsGetWhatTheLatestReleaseGave() {
         List<String> exceptions = List.of(FOREGROUND_TRY, REWORDED);
-        assertThat(latest.own).contains("API search oom: prints zoom", "wait for a name: exit code 0");
+        assertThat(latest.own)
+                .contains(
+                        "API search oom: prints zoom",
+                        "wait for a name: exit code 0",
+                        "sweep after a fixed try: exit code 0",
+                        "wait after a timeout: exit code 1");
         assertKept(
                 latest.own.stream()
                         .filter(fact -> exceptions.stream().noneMatch(fact::startsWith))
@@ -81,20 +84,6 @@ class UserScriptsIT {
     @Test
     void foregroundTryDoesNotFailTheNextSweep() {
         assertKept(step(older, FOREGROUND_TRY), current.own);
-    }
-
-    @Test
-    void fixedTryDoesNotFailTheNextSweep() {
-        List<String> expected = step(latest.own, FIXED_TRY);
-        assertKept(expected, older);
-        assertKept(expected, current.own);
-    }
-
-    @Test
-    void interruptedWaitHidesNoFailure() {
-        List<String> expected = step(latest.own, TIMEOUT);
-        assertThat(expected).contains(TIMEOUT + " exit code 1");
-        assertKept(expected, current.own);
     }
 
     private static List<String> step(List<String> facts, String name) {

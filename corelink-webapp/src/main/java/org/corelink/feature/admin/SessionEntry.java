@@ -21,11 +21,6 @@ public record SessionEntry(String id, String user, Role role, Optional<String> a
         return address.orElse("").replaceFirst("(?:^|:)0(?::0){1,6}(?::|$)", "::");
     }
 
-    /** How long it has left. */
-    public String leftInWords() {
-        return Quantity.age(left.toSeconds());
-    }
-
     /** How long the person has done nothing. */
     public String idleInWords() {
         return Quantity.age(idle.toSeconds());

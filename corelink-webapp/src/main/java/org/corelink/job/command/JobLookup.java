@@ -509,10 +509,6 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
     }
 
     /** The jobs that a command acts on. A word that has a hint is refused, because {@code -idle} would select every job. */
-    JobList search(JobList list, List<String> words, boolean isStrict) throws CommandException {
-        return search(list, words, isStrict ? Mode.STRICT : Mode.SCRIPT);
-    }
-
     JobList search(JobList list, List<String> words, Mode mode) throws CommandException {
         if (mode == Mode.STRICT && words.stream().anyMatch(String::isBlank)) {
             throw CommandException.usage(

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
@@ -52,7 +53,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
 
     private LocalReply search(List<String> words) throws CommandException, InterruptedException {
         JobList all = jobs.list(JobPeriod.HOUR);
-        JobList matches = JobLookup.unfinished(jobs.search(all, words, true));
+        JobList matches = JobLookup.unfinished(jobs.search(all, words, Mode.STRICT));
         JobList found = matches.filter(entry -> !JobLookup.ids(entry).isEmpty()
                 && (jobs.caller().isAdmin() || entry.isOf(jobs.caller().person())));
         int count = found.entries().size();

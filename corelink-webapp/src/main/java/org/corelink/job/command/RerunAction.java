@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
@@ -76,7 +77,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
     private LocalReply search(List<String> words, RerunChange change) throws CommandException {
         boolean isAll = arguments.has(JobSyntax.ALL);
         JobList all = jobs.list(isAll ? JobPeriod.ALL : JobPeriod.DAY);
-        JobList own = jobs.search(all, words, true)
+        JobList own = jobs.search(all, words, Mode.STRICT)
                 .filter(entry ->
                         entry.status() != null && entry.isOf(jobs.caller().user()));
         JobList found = own.filter(entry -> reasonToSkip(entry).isEmpty());

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.Exit;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
@@ -199,14 +200,14 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         all.addAll(earlier);
         JobList list = latest.listWith(all);
         // A job that has matched "running" a moment ago may not any more.
-        active.addAll(inOrder(latest.search(list, words, false)).stream()
+        active.addAll(inOrder(latest.search(list, words, Mode.SCRIPT)).stream()
                 .filter(earlier::contains)
                 .toList());
         return inOrder(list.filter(entry -> JobLookup.ids(entry).stream().anyMatch(active::contains)));
     }
 
     private static List<JobId> active(JobLookup jobs, List<String> words) throws CommandException {
-        return inOrder(JobLookup.unfinished(jobs.search(jobs.list(JobPeriod.HOUR), words, false)));
+        return inOrder(JobLookup.unfinished(jobs.search(jobs.list(JobPeriod.HOUR), words, Mode.SCRIPT)));
     }
 
     private static List<JobId> inOrder(JobList list) {

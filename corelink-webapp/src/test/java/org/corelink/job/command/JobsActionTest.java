@@ -19,6 +19,7 @@ import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
 import org.corelink.cluster.search.JobCauses;
+import org.corelink.cluster.search.JobWords;
 import org.corelink.job.Exit;
 import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
@@ -175,7 +176,7 @@ class JobsActionTest {
                 .search(
                         lookup.list(JobPeriod.HOUR),
                         CommandArguments.parse(JobSyntax.KILL, List.of(words)).words(),
-                        true)
+                        JobWords.Mode.STRICT)
                 .entries()
                 .stream()
                 .map(JobEntry::name)
