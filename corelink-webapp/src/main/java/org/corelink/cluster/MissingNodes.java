@@ -1,12 +1,15 @@
 package org.corelink.cluster;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.corelink.gossip.Condition;
 import org.corelink.gossip.Format;
 import org.corelink.gossip.GossipStatus;
 import org.corelink.gossip.Mode;
+import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.RejectedSource;
 
 /**
@@ -17,6 +20,9 @@ import org.corelink.gossip.RejectedSource;
 public record MissingNodes(List<String> causes) {
     /** Nothing indicates a missing node. */
     public static final MissingNodes NONE = new MissingNodes(List.of());
+
+    /** A node that uses the unencrypted format sends three heartbeats in this time. */
+    public static final Duration OPEN_SILENCE = Duration.ofSeconds(20);
 
     public MissingNodes {
         causes = List.copyOf(causes);
@@ -50,6 +56,13 @@ public record MissingNodes(List<String> causes) {
             }
         }
         return new MissingNodes(causes);
+    }
+
+    /** Whether it has stopped sending unencrypted packets, as each node does when encryption is turned on. Gossip remembers them for minutes. */
+    public static boolean isOutdated(RejectedSource source, long nowNanos) {
+        return source.reason() == RejectReason.NOT_SPOKEN
+                && source.format().equals(Optional.of(Format.OPEN))
+                && nowNanos - source.lastNanos() > OPEN_SILENCE.toNanos();
     }
 
     /** Explains why an interface such as {@code eth0 (198.51.100.7)} is not used. */

@@ -3,6 +3,7 @@ package org.corelink.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -77,5 +78,20 @@ class MissingNodesTest {
                                 Mode.OPEN, 8649, ETH0, List.of("enp1s0 (193.0.2.7)"), List.of(), Set.of(), false))
                         .causes())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "NOT_SPOKEN, OPEN, 60, true",
+        "NOT_SPOKEN, OPEN, 15, false",
+        "NOT_SPOKEN, SEALED, 60, false",
+        "FOREIGN_SUBNET, OPEN, 60, false"
+    })
+    void unencryptedPacketsFromBeforeTheSwitchExplainNothing(
+            RejectReason reason, Format format, int seconds, boolean isOutdated) {
+        RejectedSource source =
+                new RejectedSource(InetAddress.ofLiteral("10.1.2.9"), reason, Optional.of(format), 3, 0);
+        assertThat(MissingNodes.isOutdated(source, Duration.ofSeconds(seconds).toNanos()))
+                .isEqualTo(isOutdated);
     }
 }

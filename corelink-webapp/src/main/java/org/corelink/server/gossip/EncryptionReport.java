@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.corelink.cluster.MissingNodes;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.Format;
 import org.corelink.gossip.Mode;
@@ -23,9 +24,6 @@ final class EncryptionReport {
     /** Releases that only read their keys at startup. 0.01.x doesn't publish its version. */
     private static final Pattern NEEDS_RESTART =
             Pattern.compile("|0\\.02\\.0(?:\\+.*+)?|0\\.02\\.1\\+(?:ee3a351|bfe7d44).*+");
-
-    /** A node that uses the unencrypted format sends three heartbeats in this time. */
-    private static final Duration OPEN_SILENCE = Duration.ofSeconds(20);
 
     /** Only every twelfth encrypted heartbeat says which cluster it belongs to. */
     private static final Duration SEALED_SILENCE = Duration.ofSeconds(90);
@@ -58,10 +56,10 @@ final class EncryptionReport {
         this.self = self;
         this.nodes = nodes;
         ownState = nodes.stream().filter(NodeView::self).map(NodeView::state).findFirst();
-        sendUnencrypted = addresses(rejected, Format.OPEN, nowNanos - OPEN_SILENCE.toNanos());
+        sendUnencrypted = addresses(rejected, Format.OPEN, nowNanos - MissingNodes.OPEN_SILENCE.toNanos());
         useOtherKeys = addresses(rejected, Format.SEALED, nowNanos - SEALED_SILENCE.toNanos());
         knowsUnencryptedSenders = mode() == Mode.SEALED
-                && nowNanos - self.modeNanos() > OPEN_SILENCE.toNanos()
+                && nowNanos - self.modeNanos() > MissingNodes.OPEN_SILENCE.toNanos()
                 && rejected.size() < MAX_SOURCES;
     }
 

@@ -158,6 +158,7 @@ public final class ConsoleGossip {
                 .collect(Collectors.toSet());
         return node.rejectedSources().stream()
                 .filter(source -> source.reason() != RejectReason.NOT_SPOKEN || !encrypted.contains(source.address()))
+                .filter(source -> !MissingNodes.isOutdated(source, System.nanoTime()))
                 .toList();
     }
 
