@@ -42,7 +42,11 @@ public record FitAnswer(
         String range =
                 isGuess ? " CoreLink doesn't know its layers, so it needs from " + size.describeRange() + "." : "";
         if (hasRoom && !atLimit.isEmpty()) {
-            return new FitAnswer(size, report, Verdict.FITS, "It fits " + where(atLimit) + range, alternatives);
+            String likely = where(report.rooms());
+            String headline = likely.equals(where(atLimit))
+                    ? "It fits " + likely + range
+                    : "It probably fits " + likely + range + " At the upper end, it fits " + where(atLimit);
+            return new FitAnswer(size, report, Verdict.FITS, headline, alternatives);
         }
         if (hasRoom || !atLimit.isEmpty()) {
             return new FitAnswer(

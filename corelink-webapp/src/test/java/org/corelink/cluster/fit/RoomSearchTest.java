@@ -123,6 +123,16 @@ class RoomSearchTest {
         assertThat(answer.headline()).startsWith(headline);
     }
 
+    @Test
+    void headlineNamesTheFirstRowAndThePlaceForTheLargestGuess() throws InterruptedException {
+        ClusterView view = Views.view(1, node("ws1", gpu(48, 0)), node("ws2", gpu(80, 0)));
+        FitAnswer answer = FitAnswer.of(ModelName.estimate("70b-q4"), mib -> RoomReport.of(view, mib, true, null));
+        assertThat(answer.report().rooms().getFirst().place()).isEqualTo("ws1 GPU 0");
+        assertThat(answer.headline())
+                .startsWith("It probably fits now on ws1 GPU 0.")
+                .endsWith("At the upper end, it fits now on ws2 GPU 0.");
+    }
+
     private static ModelRoom room(int gib, NodeView node) {
         assertThat(report(gib, node).reasons()).isEmpty();
         return report(gib, node).rooms().getFirst();
