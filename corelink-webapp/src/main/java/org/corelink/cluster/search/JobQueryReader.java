@@ -21,6 +21,7 @@ import org.corelink.cluster.Row;
 import org.corelink.cluster.search.Criterion.Operator;
 import org.corelink.cluster.search.SearchedJob.Measure;
 import org.corelink.shared.EnumWords;
+import org.corelink.shared.text.TypedIndexes;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the terms of a search for jobs. */
@@ -68,6 +69,9 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
 
     /** The GPU search refuses this. */
     private static final Pattern GPU_COUNT = Pattern.compile("(?i)gpus ?[<>:]");
+
+    /** As lists show a job's GPUs: {@code ws1:0-3}. */
+    private static final Pattern PLACE = Pattern.compile("[^:]++:([0-9]{1,2}+(?:[,-][0-9]{1,2}+)*+)");
 
     /** Shorter words are too often a job's number. */
     private static final int MIN_GPU_TYPE = 3;
@@ -401,9 +405,13 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
         boolean isColumn =
                 ColumnNames.find(key).isPresent() || KeyAliases.find(key).isPresent();
         boolean isLabel = labels != null && labels.contains(key);
+        Matcher place = PLACE.matcher(condition);
+
         if (!isColumn && !isLabel && !key.matches("[a-z]++")) {
             // Such as llama3:70b.
-            return text(condition);
+            return bareWords.findsResults() && place.matches()
+                    ? text(condition).or(onGpus(key, place.group(1)))
+                    : text(condition);
         }
         if (!isColumn && labels == null) {
             // Only the cluster can tell a label such as "mode" from a misspelled column.
@@ -413,6 +421,7 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
             throw new QueryException(
                     start,
                     "Can't search jobs by \"" + key + "\". " + KEYS
+                            + (place.matches() ? ". If it's a node, write node:" + key + " gpu=" + place.group(1) : "")
                             + ". To find this text in a name, put it in double quotes");
         }
         Query query = new Query(QueryReader.alternatives(condition, labels));
@@ -424,5 +433,13 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
         }
         Predicate<Row> matches = query.at(new SearchContext(0, user));
         return job -> job.rows().anyMatch(matches);
+    }
+
+    private static Predicate<SearchedJob> onGpus(String node, String indexes) {
+        List<Integer> gpus = TypedIndexes.parse(indexes).orElse(List.of());
+        return job -> job.rows()
+                .anyMatch(row -> TextCase.equal(row.node().name(), node)
+                        && row.gpu() != null
+                        && gpus.contains(row.gpu().index()));
     }
 }

@@ -11,6 +11,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.PeopleTest;
 import org.corelink.cluster.Views;
 import org.corelink.cluster.search.JobQuery;
+import org.corelink.cluster.search.JobWords;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.cluster.Replicas;
 import org.corelink.job.list.UnlistedNode.Reason;
@@ -65,6 +66,19 @@ class JobListTest {
     }
 
     @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"ws2:1 | 1", "WS1:0-3,6 | 3", "ws2:0 | 0", "ws10:1 | 0", "ws1:3-1 | 0"})
+    void shownGpusSelectTheirJobsExceptInScripts(String search, int count) {
+        ClusterView view = Views.view(1, Views.node("ws1", 50, 50), Views.node("ws2", 0, 0));
+        assertThat(SampleJobs.mixed().search(search, "ben", view).entries()).hasSize(count);
+        assertThat(SampleJobs.mixed()
+                        .search(search, "ben", view, _ -> JobWords.LOOSE)
+                        .entries())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(
             strings = {
                 "team:vision",
@@ -74,6 +88,7 @@ class JobListTest {
                 "gpus:",
                 "temp>80",
                 "lr=0.1",
+                "gpsu:2",
                 "\"a:b",
                 "gres=gpu:2"
             })
