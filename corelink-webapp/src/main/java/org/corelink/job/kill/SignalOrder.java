@@ -32,7 +32,7 @@ record SignalOrder(List<RunningProcess> first, List<RunningProcess> awaited, Lis
             LinuxProcess process = LinuxProcess.of(worker.pid());
             List<Long> launchers = KillPlan.ancestors(worker.pid());
             early.addAll(launchers);
-            if (process.status().catches(SIGTERM)) {
+            if (process.handles(SIGTERM)) {
                 launchers.stream()
                         .filter(pid -> passesSignalOn(LinuxProcess.of(pid)))
                         .forEach(harmful::add);
@@ -57,7 +57,7 @@ record SignalOrder(List<RunningProcess> first, List<RunningProcess> awaited, Lis
 
     /** torchrun and {@code timeout} send it to whole process groups, which have the data loaders. A shell would run its next command if it got none. */
     private static boolean passesSignalOn(LinuxProcess launcher) {
-        return launcher.status().catches(SIGTERM)
+        return launcher.handles(SIGTERM)
                 && launcher.arguments().stream()
                         .limit(1)
                         .noneMatch(program -> program.matches("(?:.*[/-])?(?:ba|da|z|k|t?c|fi)?sh"));

@@ -229,6 +229,14 @@ public record LinuxProcess(Path directory) {
         return KernelText.readShort(directory.resolve("wchan"));
     }
 
+    /**
+     * Whether it deals with a signal itself, by a handler, {@code signalfd} or {@code sigwait}. The {@code timeout} of uutils uses the last, during which
+     * no mask shows the signal.
+     */
+    public boolean handles(int signal) {
+        return status().catchesOrBlocks(signal) || waitChannel().contains("sigtimedwait");
+    }
+
     /** Its proportional set size divided by its resident size; NaN if unknown. This takes about 20 ms per gigabyte. */
     public double proportionalShare() {
         String rollup = ProcFiles.beginning(directory.resolve("smaps_rollup"));

@@ -21,10 +21,10 @@ public record ProcStatus(String text) {
         return (long) KernelText.value(text, "NSpgid:");
     }
 
-    /** Whether it has a handler for a signal. */
-    public boolean catches(int signal) {
+    /** Whether it has a handler for a signal, or its main thread blocks it. */
+    boolean catchesOrBlocks(int signal) {
         return text.lines()
-                .filter(line -> line.matches("SigCgt:\\s++[0-9a-f]++"))
+                .filter(line -> line.matches("Sig(?:Cgt|Blk):\\s++[0-9a-f]++"))
                 .anyMatch(line ->
                         new BigInteger(line.substring(line.indexOf(':') + 1).strip(), 16).testBit(signal - 1));
     }

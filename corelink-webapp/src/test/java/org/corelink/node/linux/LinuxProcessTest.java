@@ -15,6 +15,7 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LinuxProcessTest {
@@ -107,5 +108,21 @@ class LinuxProcessTest {
     @Test
     void samplersShareTheLatestScan() {
         eventually(() -> assertThat(ProcessTable.OF_HOST.scan()).isSameAs(ProcessTable.OF_HOST.recent()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "4000, 0, do_wait, true",
+        "0, 4000, do_epoll_wait, true",
+        "10000, 0, do_sigtimedwait.isra.0, true",
+        "10002, 10000, do_wait, false",
+        "0, 0, 0, false"
+    })
+    void sigtermIsHandledInThreeWays(String caught, String blocked, String channel, boolean isHandled)
+            throws IOException {
+        Path directory = Files.createDirectory(proc.resolve("7"));
+        Files.writeString(directory.resolve("status"), "SigBlk:\t%s\nSigCgt:\t%s\n".formatted(blocked, caught));
+        Files.writeString(directory.resolve("wchan"), channel);
+        assertThat(LinuxProcess.of(proc, 7).handles(15)).isEqualTo(isHandled);
     }
 }
