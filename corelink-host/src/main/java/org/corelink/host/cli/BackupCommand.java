@@ -66,7 +66,7 @@ final class BackupCommand extends HostCommand {
                     + ", not of the service. For that, use sudo and add --data /var/lib/corelink.");
         }
         if (Files.exists(context.host().systemConfig())) {
-            terminal.printError(
+            terminal.print(
                     "The settings in " + context.host().systemConfig() + " aren't in the backup. Copy that file too.");
         }
         if (container.isPresent()) {
