@@ -261,12 +261,16 @@ class JobResultsIT {
     @Test
     void waitingForOneJobOfAnUnfinishedSweepHidesNoOtherFailure() throws Exception {
         String failed = node.submit(BEN, "--name missed-a sh -c 'exit 5'");
+        // The last job exits once wait pauses, and so has found it.
+        node.as(
+                BEN,
+                "mkdir -p hooks; echo 'touch ~/missed-go; exec /bin/sleep \"$@\"' >hooks/sleep; chmod +x hooks/sleep");
         eventually(() -> assertThat(node.field(failed, "state")).isEqualTo("failed"));
         assertThat(node.as(
                         BEN,
                         "b=$(corelink run -d --name missed-b true); corelink run -d --name missed-c"
                                 + " sh -c 'until [ -e missed-go ]; do sleep 0.1; done';"
-                                + " corelink wait $b >/dev/null; touch missed-go; corelink wait name:missed"))
+                                + " corelink wait $b >/dev/null; PATH=$HOME/hooks:$PATH corelink wait name:missed"))
                 .contains("(missed-a) failed")
                 .doesNotContain("missed-b")
                 .endsWith("\n5");
