@@ -36,6 +36,7 @@ final class EvictCommand extends HostCommand {
         terminal.print("Evicted " + evicted + ". It won't receive the new keys (epoch " + result.epoch()
                 + "). If CoreLink is running on this node, it switches to them within seconds.");
         result.consequences().forEach(terminal::print);
-        terminal.print("It now counts as offline. To end that alert, click Remove under Admin > Nodes on each node.");
+        terminal.print(
+                evicted + " now counts as offline. To end that alert, click Remove under Admin > Nodes on each node.");
     }
 }

@@ -406,7 +406,6 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
                 ColumnNames.find(key).isPresent() || KeyAliases.find(key).isPresent();
         boolean isLabel = labels != null && labels.contains(key);
         Matcher place = PLACE.matcher(condition);
-
         if (!isColumn && !isLabel && !key.matches("[a-z]++")) {
             // Such as llama3:70b.
             return bareWords.findsResults() && place.matches()
