@@ -69,7 +69,7 @@ final class ApiWiring {
                 console.get(EventRecorder.class).log(),
                 gossip.counters(),
                 gossip.status(),
-                gossip.missingNodes(view),
+                gossip.missingNodes(view, System.nanoTime()),
                 System.nanoTime(),
                 Instant.now());
     }

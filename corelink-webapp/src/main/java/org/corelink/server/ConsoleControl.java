@@ -82,7 +82,7 @@ record ConsoleControl(Console console, Identity identity, OwnNode node, Supplier
                 ofGossip().status(),
                 ofGossip().counters(),
                 view.limits(),
-                ofGossip().missingNodes(view),
+                ofGossip().missingNodes(view, System.nanoTime()),
                 HeartbeatMatrix.of(view.nodes()));
     }
 

@@ -136,7 +136,7 @@ public final class ConsoleGossip {
                 : chosen;
     }
 
-    public MissingNodes missingNodes(ClusterView view) {
+    public MissingNodes missingNodes(ClusterView view, long nowNanos) {
         GossipNode node = running;
         return node == null
                 ? MissingNodes.NONE
@@ -145,20 +145,20 @@ public final class ConsoleGossip {
                         port,
                         node.status(),
                         node.publicInterfaces(),
-                        withoutMixedMembers(node),
+                        withoutMixedMembers(node, nowNanos),
                         view.conditions(),
                         hasPeers));
     }
 
     /** A member that still sends both formats isn't missing, even though its unencrypted packets are rejected. */
-    private static List<RejectedSource> withoutMixedMembers(GossipNode node) {
+    private static List<RejectedSource> withoutMixedMembers(GossipNode node, long nowNanos) {
         Set<InetAddress> encrypted = node.view().members().stream()
                 .filter(member -> member.format() == Format.SEALED)
                 .map(Member::address)
                 .collect(Collectors.toSet());
         return node.rejectedSources().stream()
                 .filter(source -> source.reason() != RejectReason.NOT_SPOKEN || !encrypted.contains(source.address()))
-                .filter(source -> !MissingNodes.isOutdated(source, System.nanoTime()))
+                .filter(source -> !MissingNodes.isOutdated(source, nowNanos))
                 .toList();
     }
 

@@ -55,8 +55,9 @@ public class ClusterPage {
     public ClusterPage(Console console, PageFrame frame, HttpServletRequest request) {
         this.stalled = new StalledPrograms(console);
         this.facts = console.get(ConsoleFacts.class);
-        this.missing =
-                console.get(ConsoleGossip.class).missingNodes(console.view()).causes();
+        this.missing = console.get(ConsoleGossip.class)
+                .missingNodes(console.view(), System.nanoTime())
+                .causes();
         // Updates start where this view ends.
         this.view = console.get(LivePush.class).shown();
         this.summary = Summary.of(view);
