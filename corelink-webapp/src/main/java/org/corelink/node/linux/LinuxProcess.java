@@ -230,7 +230,7 @@ public record LinuxProcess(Path directory) {
     }
 
     /**
-     * Whether it deals with a signal itself, by a handler, {@code signalfd} or {@code sigwait}. The {@code timeout} of uutils uses the last, during which
+     * Whether it deals with a signal itself, by a handler, signalfd(2) or sigwait(3). The {@code timeout} of uutils uses the last, during which
      * no mask shows the signal.
      */
     public boolean handles(int signal) {
