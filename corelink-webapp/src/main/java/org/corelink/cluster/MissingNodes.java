@@ -24,6 +24,9 @@ public record MissingNodes(List<String> causes) {
     /** A node that uses the unencrypted format sends three heartbeats in this time. */
     public static final Duration OPEN_SILENCE = Duration.ofSeconds(20);
 
+    /** Only every twelfth encrypted heartbeat says which cluster it belongs to. */
+    private static final Duration SEALED_SILENCE = Duration.ofSeconds(90);
+
     public MissingNodes {
         causes = List.copyOf(causes);
     }
@@ -62,7 +65,12 @@ public record MissingNodes(List<String> causes) {
     public static boolean isOutdated(RejectedSource source, long nowNanos) {
         return source.reason() == RejectReason.NOT_SPOKEN
                 && source.format().equals(Optional.of(Format.OPEN))
-                && nowNanos - source.lastNanos() > OPEN_SILENCE.toNanos();
+                && !isStillSending(source, nowNanos);
+    }
+
+    public static boolean isStillSending(RejectedSource source, long nowNanos) {
+        Duration silence = source.format().equals(Optional.of(Format.SEALED)) ? SEALED_SILENCE : OPEN_SILENCE;
+        return nowNanos - source.lastNanos() <= silence.toNanos();
     }
 
     /** Explains why an interface such as {@code eth0 (198.51.100.7)} is not used. */

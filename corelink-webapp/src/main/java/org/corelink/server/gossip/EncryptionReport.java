@@ -1,6 +1,5 @@
 package org.corelink.server.gossip;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +23,6 @@ final class EncryptionReport {
     /** Releases that only read their keys at startup. 0.01.x doesn't publish its version. */
     private static final Pattern NEEDS_RESTART =
             Pattern.compile("|0\\.02\\.0(?:\\+.*+)?|0\\.02\\.1\\+(?:ee3a351|bfe7d44).*+");
-
-    /** Only every twelfth encrypted heartbeat says which cluster it belongs to. */
-    private static final Duration SEALED_SILENCE = Duration.ofSeconds(90);
 
     /** Gossip remembers only this many sources, so a full list may lack some. */
     private static final int MAX_SOURCES = 64;
@@ -56,18 +52,18 @@ final class EncryptionReport {
         this.self = self;
         this.nodes = nodes;
         ownState = nodes.stream().filter(NodeView::self).map(NodeView::state).findFirst();
-        sendUnencrypted = addresses(rejected, Format.OPEN, nowNanos - MissingNodes.OPEN_SILENCE.toNanos());
-        useOtherKeys = addresses(rejected, Format.SEALED, nowNanos - SEALED_SILENCE.toNanos());
+        sendUnencrypted = addresses(rejected, Format.OPEN, nowNanos);
+        useOtherKeys = addresses(rejected, Format.SEALED, nowNanos);
         knowsUnencryptedSenders = mode() == Mode.SEALED
                 && nowNanos - self.modeNanos() > MissingNodes.OPEN_SILENCE.toNanos()
                 && rejected.size() < MAX_SOURCES;
     }
 
-    private static Set<String> addresses(List<RejectedSource> rejected, Format format, long sinceNanos) {
+    private static Set<String> addresses(List<RejectedSource> rejected, Format format, long nowNanos) {
         return rejected.stream()
                 .filter(source -> source.reason() == RejectReason.NOT_SPOKEN
                         && source.format().equals(Optional.of(format))
-                        && source.lastNanos() - sinceNanos > 0)
+                        && MissingNodes.isStillSending(source, nowNanos))
                 .map(source -> source.address().getHostAddress())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
