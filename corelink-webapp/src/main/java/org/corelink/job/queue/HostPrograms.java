@@ -75,7 +75,7 @@ public final class HostPrograms {
     public Map<Long, Lease> liveJobs(String name, List<Gpu> gpus, Function<RunningProcess, String> users) {
         Map<Long, Lease> jobs = new TreeMap<>();
         for (LinuxProcess source : table.scan()) {
-            Map<String, String> variables = source.environment();
+            Map<String, String> variables = variables(source).orElse(Map.of());
             String id = variables.getOrDefault("CORELINK_JOB_ID", "");
             String run = variables.getOrDefault(RunRequest.VARIABLE, "");
             if (id.matches(Pattern.quote(name) + "/[1-9][0-9]{0,8}")
@@ -117,13 +117,18 @@ public final class HostPrograms {
      * That alone would also take in the {@code less} behind a pipe.
      */
     public static boolean isStartedBy(RunningProcess command, LinuxProcess process) {
+        return variables(process)
+                .filter(variables -> RunRequest.run(command).equals(variables.get(RunRequest.VARIABLE))
+                        || (variables.isEmpty() && process.status().processGroup() == command.pid()))
+                .isPresent();
+    }
+
+    private static Optional<Map<String, String>> variables(LinuxProcess process) {
         try {
-            Map<String, String> variables = process.environmentOrThrow();
-            return RunRequest.run(command).equals(variables.get(RunRequest.VARIABLE))
-                    || (variables.isEmpty() && process.status().processGroup() == command.pid());
+            return Optional.of(process.environmentOrThrow());
         } catch (IOException e) {
             // It belongs to another user, or is stuck.
-            return false;
+            return Optional.empty();
         }
     }
 
