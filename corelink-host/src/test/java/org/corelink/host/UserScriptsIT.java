@@ -67,6 +67,7 @@ class UserScriptsIT {
                         "wait for a name: exit code 0",
                         "sweep after a fixed try: exit code 0",
                         "wait after a timeout: exit code 1");
+        assertKept(step(latest.own, "sweep after a fixed try:"), older);
         assertKept(
                 latest.own.stream()
                         .filter(fact -> exceptions.stream().noneMatch(fact::startsWith))
