@@ -37,6 +37,13 @@ public record GpuRequest(
         return reboot != null && canWait && since.compareTo(reboot) > 0;
     }
 
+    /** The same request, with a position in the queue that is behind the other one's. */
+    GpuRequest behind(GpuRequest other) {
+        return since.compareTo(other.since) >= 0
+                ? this
+                : new GpuRequest(client, user, program, count, choice, end, other.since, wrapper);
+    }
+
     /** The lease of these GPUs from now on. */
     Lease on(List<Gpu> gpus, RunningProcess process, Moment now) {
         Duration last =

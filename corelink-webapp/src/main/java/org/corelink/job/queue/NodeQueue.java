@@ -3,12 +3,14 @@ package org.corelink.job.queue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.corelink.job.JobLabels;
@@ -60,7 +62,11 @@ public final class NodeQueue {
     /** Setting the clock by less moves no times. */
     private static final Duration CLOCK_STEP = Duration.ofSeconds(5);
 
-    private final Map<Long, QueueJob> jobs = new LinkedHashMap<>();
+    private final SequencedMap<Long, QueueJob> jobs = new LinkedHashMap<>();
+
+    /** The last server's reruns whose old job has no result yet. */
+    private final List<QueueJob> unlinkedReruns = new ArrayList<>();
+
     private final QueueClients clients = new QueueClients();
     private final Confirmations confirmations = new Confirmations();
     private final Obstacles obstacles = new Obstacles(jobs.values());
@@ -98,14 +104,28 @@ public final class NodeQueue {
                 end(job, record);
             }
         }
-        // A power cut can keep the first of a rerun's two lines.
-        select(job -> job.stored != null && isReplaceable(job.stored.replaces(), true))
-                .forEach(this::replaceBy);
+        unlinkedReruns.addAll(select(job -> job.stored != null && job.stored.replaces() != 0));
+        linkReruns();
         return finishStep();
+    }
+
+    /** A power cut can keep a rerun's line, and lose the old job's with the link and even its result. */
+    private void linkReruns() {
+        for (Iterator<QueueJob> reruns = unlinkedReruns.iterator(); reruns.hasNext(); ) {
+            QueueJob rerun = reruns.next();
+            long old = Objects.requireNonNull(rerun.stored).replaces();
+            if (isReplaceable(old, true)) {
+                replaceBy(rerun);
+            }
+            if (lastRecord(old).isPresent()) {
+                reruns.remove();
+            }
+        }
     }
 
     public Step on(QueueEvent event, Moment moment) {
         followClock(moment);
+        linkReruns();
         switch (event) {
             case QueueEvent.Submit submit -> submit(submit);
             case QueueEvent.Claim claim -> claim(claim);
@@ -205,6 +225,13 @@ public final class NodeQueue {
                 submit.stored(),
                 submit.request(),
                 now.timeAt(submit.request().since()));
+        // If the clock was set back, the last server's jobs can look newer than a submission that waited through the
+        // restart.
+        jobs.sequencedValues().reversed().stream()
+                .filter(other ->
+                        other.phase instanceof Phase.Queued && other.client().equals(job.client()))
+                .findFirst()
+                .ifPresent(previous -> job.request = job.request.behind(previous.request));
         jobs.put(job.number, job);
         obstacles.onSubmit(job);
         // A job that won't wait gets no record unless it starts.
@@ -329,6 +356,7 @@ public final class NodeQueue {
             drop(job, result(Cause.CANCELLED, JobState.STOPPED), "");
         } else if (job.phase instanceof Phase.Offered(List<Gpu> gpus, Duration deadline)
                 && deadline == null
+                && !job.isBeingSubmitted()
                 && clients.isConnected(job.client())) {
             job.phase = new Phase.Offered(gpus, now.after(CLAIM_TIMEOUT));
             effects.add(new QueueEffect.Offer(job.number, job.client(), job.command.file(), true));

@@ -69,6 +69,11 @@ final class QueueJob {
         this.submitted = submitted;
     }
 
+    /** Whether it's a detached job whose submission isn't stored yet. A runner that got it now could claim it after a refusal and a crash. */
+    boolean isBeingSubmitted() {
+        return stored != null && isJournaled && shown == null;
+    }
+
     /** A job that was only found through its processes. */
     static QueueJob of(long number, Lease lease, Moment now) {
         Reservation held = lease.reservation();

@@ -14,9 +14,11 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
+import org.corelink.job.JobResult;
 import org.corelink.job.JobResult.Cause;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.WaitReason;
+import org.corelink.job.local.JournalEntry;
 import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.QueueEffect.Outcome;
 import org.corelink.job.queue.QueueEffect.Reply;
@@ -161,6 +163,46 @@ class NodeQueueTest {
         queue.isDiskWorking = true;
         pass(1);
         assertThat(job(queued).result().cause()).isEqualTo(Cause.CANCELLED);
+    }
+
+    @Test
+    void runnerNeverHearsOfAJobThatCouldNotBeStored() {
+        pass(1);
+        queue.isDiskWorking = false;
+        submit("/", 1);
+        assertThat(queue.replies).map(Reply::outcome).containsExactly(Outcome.NOT_STORED);
+        assertThat(queue.offers).isEmpty();
+    }
+
+    @Test
+    void delayedSubmissionDoesNotPassItsUsersAcceptedJobs() {
+        GpuRequest delayed = request(2, _ -> true);
+        pass(5);
+        long first = submit("/", 2);
+        long second = queue.add(delayed, "/", null);
+        pass(1);
+        assertThat(job(first).givenGpus()).hasSize(2);
+        assertThat(job(second).isQueued()).isTrue();
+    }
+
+    @Test
+    void rerunIsLinkedAgainAfterAPowerCutLostTheOldResult() {
+        long old = submit("/", 1);
+        pass(1);
+        JournalEntry running = queue.journal.get(old);
+        JobRecord ended = job(old).ended(JobResult.unknown(BOOT.plus(uptime), BOOT.plus(uptime)));
+        QueueEvent.Replaced replaced = new QueueEvent.Replaced(old, false, true);
+        queue.records.put(ended);
+        long rerun = queue.add(request(1, _ -> true), "/", replaced);
+
+        queue.journal.put(old, running);
+        queue.records.put(running.job());
+        queue.restart(List.of());
+        queue.records.put(ended);
+        queue.add(request(1, _ -> true), "/", replaced);
+
+        assertThat(queue.replies.getLast().outcome()).isEqualTo(Outcome.CONFLICT);
+        assertThat(job(old).labels().stored().rerunAs()).isEqualTo("ws1/" + rerun);
     }
 
     @Test

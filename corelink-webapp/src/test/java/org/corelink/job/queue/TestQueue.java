@@ -36,7 +36,9 @@ final class TestQueue {
     /** Those of the next detached jobs. */
     JobOptions options = JobOptions.NONE;
 
-    private final Map<Long, JournalEntry> journal = new TreeMap<>();
+    /** What a restart finds. */
+    final Map<Long, JournalEntry> journal = new TreeMap<>();
+
     private final JobNumbers numbers = new JobNumbers();
     private final Deque<QueueEvent> events = new ArrayDeque<>();
     private final Supplier<Moment> clock;
