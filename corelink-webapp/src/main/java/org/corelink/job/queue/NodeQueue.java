@@ -225,8 +225,7 @@ public final class NodeQueue {
                 submit.stored(),
                 submit.request(),
                 now.timeAt(submit.request().since()));
-        // If the clock was set back, the last server's jobs can look newer than a submission that waited through the
-        // restart.
+        // After the clock was set back, restored jobs can look newer than a retried submission.
         jobs.sequencedValues().reversed().stream()
                 .filter(other ->
                         other.phase instanceof Phase.Queued && other.client().equals(job.client()))
