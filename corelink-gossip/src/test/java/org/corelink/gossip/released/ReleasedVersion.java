@@ -28,7 +28,8 @@ public final class ReleasedVersion implements AutoCloseable {
         FOURTH("bfe7d449", "format", "format"),
         FIFTH("e696ff59", "format", "format"),
         SIXTH("a50f5de9", "format", "format"),
-        SEVENTH("6a7261e4", "format", "format");
+        SEVENTH("6a7261e4", "format", "format"),
+        EIGHTH("7349f959", "format", "format");
 
         private final Path program;
 
