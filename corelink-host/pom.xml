@@ -204,6 +204,10 @@
                   <directory>${maven.multiModuleProjectDirectory}/src/demo</directory>
                   <targetPath>lib</targetPath>
                 </resource>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}/corelink-webapp/src/main/resources/org/corelink/job/kill</directory>
+                  <targetPath>lib</targetPath>
+                </resource>
               </resources>
             </configuration>
           </execution>

@@ -10,7 +10,7 @@ need_test_tools() {
     local missing=() pair
     for pair in ip:iproute2 iptables:iptables openssl:openssl ps:procps curl:curl wget:wget useradd:passwd \
         unshare:util-linux shellcheck:shellcheck gcc:gcc setpriv:util-linux tmux:tmux chromium:chromium chromedriver:chromium-driver \
-        certutil:libnss3-tools systemd-analyze:systemd git:git npm:npm bindfs:bindfs jq:jq xz:xz-utils; do
+        certutil:libnss3-tools systemd-analyze:systemd git:git npm:npm bindfs:bindfs jq:jq xz:xz-utils make:make python3:python3; do
         command -v "${pair%%:*}" >/dev/null || missing+=("${pair##*:}")
     done
     # The headers are only recommended by gcc.

@@ -31,8 +31,12 @@ final class AssembledImage {
 
     /** Copies it into a folder, which all users can then read. The original can be in a home folder that they cannot enter. */
     static Path copyForEverybody(Path folder) throws IOException, InterruptedException {
+        return copyForEverybody(folder, FOLDER);
+    }
+
+    static Path copyForEverybody(Path folder, Path image) throws IOException, InterruptedException {
         String script = "cp -r \"$0\" \"$1/image\" && chmod -R a+rX \"$1\"";
-        assertThat(Shell.run("bash", "-c", script, FOLDER.toString(), folder.toString()))
+        assertThat(Shell.run("bash", "-c", script, image.toString(), folder.toString()))
                 .isEqualToIgnoringWhitespace("0");
         return folder.resolve("image");
     }

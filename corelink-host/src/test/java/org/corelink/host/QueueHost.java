@@ -25,10 +25,14 @@ final class QueueHost implements AutoCloseable {
     }
 
     QueueHost(Path folder, int gpus) throws IOException, InterruptedException {
+        this(folder, gpus, AssembledImage.FOLDER);
+    }
+
+    QueueHost(Path folder, int gpus, Path build) throws IOException, InterruptedException {
         this.folder = folder;
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
-        image = AssembledImage.copyForEverybody(folder);
-        host = new GpuHost(folder, gpus);
+        image = AssembledImage.copyForEverybody(folder, build);
+        host = new GpuHost(folder, gpus, build);
         for (String user : List.of("0", ANNA, BEN)) {
             Files.setAttribute(Files.createDirectories(folder.resolve(user)), "unix:uid", Integer.valueOf(user));
         }

@@ -4,9 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The downloads of {@code fetch-programs}. */
-final class ProgramCache {
+public final class ProgramCache {
     /** Every test host has it read-only at {@code /mnt}. */
-    static final Path DIRECTORY =
+    public static final Path DIRECTORY =
             BootedHost.SOURCES.resolve(System.getProperty("corelink.programs", "target/programs"));
 
     private ProgramCache() {}

@@ -1,7 +1,6 @@
 package org.corelink.job.kill;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,22 +20,27 @@ import org.corelink.auth.pam.ProcessEnder.EndResult;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
+import org.corelink.gossip.NodeId;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.cluster.KillCommands;
+import org.corelink.job.kill.KillPlan.Bounds;
 import org.corelink.job.kill.KillPlan.Obstacle;
 import org.corelink.job.kill.KillRule.Verdict;
 import org.corelink.job.local.JobRecorder;
+import org.corelink.job.queue.HostPrograms;
 import org.corelink.job.queue.QueueEffect.Outcome;
 import org.corelink.job.queue.QueueEffect.Reply;
 import org.corelink.job.run.RunMessages;
 import org.corelink.node.gpu.GpuProcess.Owner;
+import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.Impure;
 import org.corelink.shared.text.Plural;
+import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.CommandException;
@@ -46,8 +50,6 @@ import org.jspecify.annotations.Nullable;
 @Impure
 public final class JobKiller {
     private static final System.Logger LOG = System.getLogger(JobKiller.class.getName());
-
-    private static final Duration POLL = Duration.ofMillis(200);
 
     private final Optional<JobRecorder> recorder;
     private final Optional<ProcessEnder> ender;
@@ -110,10 +112,31 @@ public final class JobKiller {
 
     private KillPlan plan(Job job, Function<Owner, Verdict> rule) {
         List<Job> running = tracker.runs().stream().map(JobStatus::job).toList();
+        List<Job> included = hasExpired(job) ? startedBy(job) : List.of();
         return view.get()
                 .self()
-                .map(self -> KillPlan.of(job, running, self, commands(job, runProcesses()), rule))
+                .map(self -> KillPlan.of(job, included, running, self, commands(job, runProcesses()), rule))
                 .orElse(KillPlan.blocked(Obstacle.ELSEWHERE));
+    }
+
+    private static boolean hasExpired(Job job) {
+        return job.deadline().filter(Instant.now()::isAfter).isPresent();
+    }
+
+    /** The jobs that were started in this job's shell, tmux or Jupyter server. They outlast a kill, but not its time limit. */
+    private List<Job> startedBy(Job job) {
+        List<RunningProcess> commands = commands(job, runProcesses());
+        NodeId node = view.get().self().map(NodeView::id).orElse(null);
+        if (node == null) {
+            return List.of();
+        }
+        return tracker.runs().stream()
+                .map(JobStatus::job)
+                .filter(other -> !other.id().equals(job.id()))
+                .filter(other -> KillPlan.workerPids(other, node).stream()
+                        .map(LinuxProcess::of)
+                        .anyMatch(worker -> commands.stream().anyMatch(each -> HostPrograms.isStartedBy(each, worker))))
+                .toList();
     }
 
     /** @param others the jobs that weren't queued any more */
@@ -179,8 +202,19 @@ public final class JobKiller {
         }
         for (Map.Entry<Job, KillPlan> each : plans.entrySet()) {
             signalFor(caller, each.getKey(), each.getValue(), isForced, steps);
+            warnOfOwnJobs(each.getKey(), open, steps);
         }
         return refused;
+    }
+
+    private void warnOfOwnJobs(Job job, List<Job> killed, ClientSteps steps) {
+        for (Job other : hasExpired(job) ? List.<Job>of() : startedBy(job)) {
+            if (killed.stream().noneMatch(each -> each.hasId(other.id()))) {
+                steps.warn(other.shortId() + " was started from " + job.shortId()
+                        + ", but is a job of its own and goes on. To kill it too: corelink kill "
+                        + ShellWord.of(other.shortId()));
+            }
+        }
     }
 
     /** Those of the jobs that aren't over now. A queued job may have started or ended in the meantime. */
@@ -225,7 +259,12 @@ public final class JobKiller {
                 audit(requester, job, process, signalName(isForced), "sent by the command");
             }
             SignalOrder order = SignalOrder.of(plan, isForced);
-            steps.signal(order.first(), isForced).signalLater(order.awaited(), order.later(), SignalOrder.MAX_DELAY);
+            steps.signal(order.first(), isForced);
+            if (!isForced && !processes.isEmpty()) {
+                Bounds bounds = plan.bounds();
+                steps.signalLater(
+                        JobEnding.GRACE, order.trainings(), order.later(), order.first(), bounds.run(), bounds.shared());
+            }
         } else if (signal(job, plan, isForced, requester).size() < processes.size()) {
             steps.warn("Couldn't signal all processes of " + job.shortId() + ". CoreLink's log has the details.")
                     .exitCode(CommandException.FAILED);
@@ -259,22 +298,18 @@ public final class JobKiller {
     List<RunningProcess> signal(Job job, KillPlan plan, boolean isForced, Requester requester)
             throws InterruptedException {
         SignalOrder order = SignalOrder.of(plan, isForced);
+        JobEnding ending = new JobEnding(plan, order);
         List<RunningProcess> signaled = signalAll(job, order.first(), isForced, requester);
-        if (signaled.addAll(order.later())) {
-            Thread.ofPlatform().daemon().name("job-kill").start(() -> signalLater(job, order, requester));
+        signaled.addAll(order.later());
+        if (!isForced) {
+            Thread.ofPlatform().daemon().name("job-kill").start(() -> follow(job, ending, requester));
         }
         return signaled;
     }
 
-    private void signalLater(Job job, SignalOrder order, Requester requester) {
-        long deadline = System.nanoTime() + SignalOrder.MAX_DELAY.toNanos();
+    private void follow(Job job, JobEnding ending, Requester requester) {
         try {
-            while (order.awaited().stream().anyMatch(RunningProcess::isThere) && System.nanoTime() - deadline < 0) {
-                Thread.sleep(POLL);
-            }
-            // tee needs a moment for their last lines.
-            Thread.sleep(Duration.ofSeconds(1));
-            var _ = signalAll(job, order.later(), false, requester);
+            ending.follow(processes -> signalAll(job, processes, false, requester));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -103,7 +103,7 @@ public final class KillJobServlet extends FormServlet {
                     request.isUserInRole(Role.ADMIN.roleName()) || job.user().equalsIgnoreCase(request.getRemoteUser());
             return KilledJob.of(request.getSession(), job.id())
                     .filter(before -> isStillAllowed && before.mayForce(System.nanoTime()))
-                    .map(before -> new KillPlan(before.survivors(), null, List.of(), List.of()))
+                    .map(before -> new KillPlan(before.survivors(), null, List.of(), List.of(), KillPlan.Bounds.NONE))
                     .orElse(KillPlan.blocked(Obstacle.FORBIDDEN));
         }
 

@@ -13,6 +13,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.kill.KillRule.Verdict;
+import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.HostPrograms;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.gpu.GpuProcess.Owner;
@@ -37,14 +38,33 @@ import org.jspecify.annotations.Nullable;
  * @param obstacle null if the job can be killed
  * @param workers those of the processes that use a GPU
  * @param spared the processes of the job that the user may not signal
+ * @param bounds tells which of the processes that start later belong to the job
  */
 @Impure
 record KillPlan(
         List<RunningProcess> processes,
         @Nullable Obstacle obstacle,
         List<RunningProcess> workers,
-        List<RunningProcess> spared) {
+        List<RunningProcess> spared,
+        Bounds bounds) {
     private static final int SHORT_ID = 12;
+
+    /**
+     * @param commands the {@code corelink run} that became the job, if the user may signal that account
+     * @param foreign the GPU processes of other jobs
+     */
+    @Impure
+    record Bounds(List<RunningProcess> commands, Set<Long> foreign) {
+        static final Bounds NONE = new Bounds(List.of(), Set.of());
+
+        String run() {
+            return commands.isEmpty() ? "" : RunRequest.run(commands.getFirst());
+        }
+
+        Set<Long> shared() {
+            return withAncestors(foreign);
+        }
+    }
 
     enum Obstacle {
         SLURM,
@@ -57,7 +77,7 @@ record KillPlan(
     }
 
     static KillPlan blocked(Obstacle obstacle) {
-        return new KillPlan(List.of(), obstacle, List.of(), List.of());
+        return new KillPlan(List.of(), obstacle, List.of(), List.of(), Bounds.NONE);
     }
 
     /** Whether it has Docker's client but not its container, which CoreLink only knows once that is on a GPU. */
@@ -85,12 +105,13 @@ record KillPlan(
     /**
      * Plans to kill a job.
      *
+     * @param included other jobs that end with it
      * @param running all jobs that aren't over
      * @param commands the {@code corelink run} that became the job, if any
      * @param rule judges the owner of a GPU process for the user who asks
      */
     static KillPlan of(
-            Job job, List<Job> running, NodeView self, List<RunningProcess> commands, Function<Owner, Verdict> rule) {
+            Job job, List<Job> included, List<Job> running, NodeView self, List<RunningProcess> commands, Function<Owner, Verdict> rule) {
         if (!job.jobId().isEmpty()) {
             return blocked(Obstacle.SLURM);
         }
@@ -98,9 +119,13 @@ record KillPlan(
                 && job.gpus().stream().noneMatch(gpu -> gpu.key().node().equals(self.id()))) {
             return blocked(Obstacle.ELSEWHERE);
         }
+        Set<Long> onGpus = Stream.concat(Stream.of(job), included.stream())
+                .flatMap(each -> workerPids(each, self.id()).stream())
+                .collect(Collectors.toSet());
         Set<Long> foreign = running.stream()
                 .filter(other -> !other.id().equals(job.id()))
                 .flatMap(other -> workerPids(other, self.id()).stream())
+                .filter(pid -> !onGpus.contains(pid))
                 .collect(Collectors.toSet());
         ProcOwners accounts = new ProcOwners(LinuxProcess.PROC);
         List<Owner> owners = Stream.concat(
@@ -108,7 +133,7 @@ record KillPlan(
                                 .flatMap(command -> ofRun(command, foreign))
                                 .map(process -> accounts.owner(process.pid()))
                                 .filter(owner -> owner.running() != null),
-                        owners(self, workerPids(job, self.id())).stream())
+                        owners(self, onGpus).stream())
                 .toList();
         Map<Verdict, List<Owner>> verdicts = owners.stream().collect(Collectors.groupingBy(rule));
         List<RunningProcess> allowed = processes(verdicts.getOrDefault(Verdict.ALLOWED, List.of()).stream());
@@ -120,16 +145,29 @@ record KillPlan(
                             ? Obstacle.NO_PROCESS
                             : verdicts.containsKey(Verdict.FORBIDDEN) ? Obstacle.FORBIDDEN : Obstacle.GUESSED,
                     List.of(),
-                    spared);
+                    spared,
+                    Bounds.NONE);
         }
-        Set<Long> onGpus = workerPids(job, self.id());
+        List<RunningProcess> allowedCommands = commands.stream()
+                .filter(command -> allowed.stream().anyMatch(process -> process.uid() == command.uid()))
+                .toList();
         return new KillPlan(
                 tree(job.pids(self.id()), allowed, foreign),
                 null,
                 allowed.stream()
                         .filter(process -> onGpus.contains(process.pid()))
                         .toList(),
-                spared);
+                spared,
+                new Bounds(allowedCommands, foreign));
+    }
+
+    /** The job's processes now: those of {@code known} that are left, and what the job has started since. */
+    List<RunningProcess> rescan(List<RunningProcess> known) {
+        Stream<RunningProcess> started = bounds.commands.stream()
+                .flatMap(command -> ofRun(command, bounds.foreign))
+                .filter(process -> !spared.contains(process));
+        List<RunningProcess> left = Stream.concat(known.stream().filter(RunningProcess::isThere), started).toList();
+        return tree(List.of(), left, bounds.foreign);
     }
 
     private static List<RunningProcess> processes(Stream<Owner> owners) {
@@ -142,7 +180,7 @@ record KillPlan(
     private static Stream<RunningProcess> ofRun(RunningProcess command, Set<Long> foreign) {
         Set<Long> spared = ProcessTree.scan().below(foreign, Set.of());
         foreign.forEach(pid -> spared.addAll(ancestors(pid)));
-        Stream<RunningProcess> started = ProcessTable.OF_HOST.recent().stream()
+        Stream<RunningProcess> started = ProcessTable.OF_HOST.scan().stream()
                 .filter(process -> !spared.contains(process.pid()))
                 .flatMap(process -> RunningProcess.find(process.pid()).stream())
                 .filter(process -> process.uid() == command.uid() && process.start() >= command.start())
@@ -159,7 +197,7 @@ record KillPlan(
         return obstacle == null && !isRoot ? blocked(Obstacle.NOT_ROOT) : this;
     }
 
-    private static Set<Long> workerPids(Job job, NodeId node) {
+    static Set<Long> workerPids(Job job, NodeId node) {
         return job.gpus().stream()
                 .filter(gpu -> gpu.key().node().equals(node))
                 .flatMap(gpu -> gpu.processes().stream())
@@ -184,8 +222,7 @@ record KillPlan(
      * @param foreign GPU processes of other jobs. They are spared, and so are the launchers that they share with this job
      */
     static List<RunningProcess> tree(List<Long> launchers, List<RunningProcess> workers, Set<Long> foreign) {
-        Set<Long> shared = new LinkedHashSet<>(foreign);
-        foreign.forEach(pid -> shared.addAll(ancestors(pid)));
+        Set<Long> shared = withAncestors(foreign);
         Set<Long> above = workers.stream()
                 .flatMap(worker -> ancestors(worker.pid()).stream())
                 .collect(Collectors.toSet());
@@ -207,6 +244,12 @@ record KillPlan(
                 .toList();
         found.addAll(children);
         return List.copyOf(found);
+    }
+
+    private static Set<Long> withAncestors(Set<Long> pids) {
+        Set<Long> all = new LinkedHashSet<>(pids);
+        pids.forEach(pid -> all.addAll(ancestors(pid)));
+        return all;
     }
 
     static List<Long> ancestors(long pid) {

@@ -101,7 +101,7 @@ public final class JobRecorder implements AutoCloseable {
             if (host.isRunning(launcher.process())) {
                 attach(job, launchers.watch(launcher, last.seconds()));
             } else {
-                job.onUnseenExit();
+                job.onUnseenExit(launcher.process());
             }
         }
     }

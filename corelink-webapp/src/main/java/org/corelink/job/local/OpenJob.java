@@ -450,7 +450,8 @@ final class OpenJob {
     }
 
     /** A launcher exited while the server wasn't running. */
-    void onUnseenExit() {
+    void onUnseenExit(RunningProcess launcher) {
+        hasSuccessor |= !launcher.equals(runProcess);
         exit = exit != null && exit.state() != JobState.FINISHED ? exit : Exit.unknown(0);
     }
 

@@ -9,6 +9,8 @@ import java.util.OptionalLong;
  *
  * @param state of its main thread
  * @param terminal device number of the controlling terminal; 0 for none
+ * @param ownsTerminal whether it leads the session of that terminal, which hangs up when it exits
+ * @param isFork whether it still runs the program of the process that has forked it
  * @param ticks CPU time of all its threads
  * @param systemTicks the part of it in the kernel
  * @param childTicks CPU time of the children that it has waited for
@@ -23,6 +25,8 @@ public record ProcStat(
         char state,
         long parent,
         int terminal,
+        boolean ownsTerminal,
+        boolean isFork,
         long ticks,
         long systemTicks,
         long childTicks,
@@ -36,9 +40,13 @@ public record ProcStat(
     /** {@code USER_HZ}, the same on all architectures. */
     public static final double TICKS_PER_SECOND = 100;
 
+    private static final int PF_FORKNOEXEC = 0x40;
+
     // Positions after the name, counted from the state.
     private static final int PARENT = 1;
+    private static final int SESSION = 3;
     private static final int TERMINAL = 4;
+    private static final int FLAGS = 6;
     private static final int MAJOR_FAULTS = 9;
     private static final int USER_TIME = 11;
     private static final int NICE = 16;
@@ -61,12 +69,16 @@ public record ProcStat(
         }
         try {
             int exitStatus = fields.length > EXIT_STATUS ? Integer.parseInt(fields[EXIT_STATUS]) : 0;
+            long pid = Long.parseLong(text.substring(0, nameStart).strip());
+            int terminal = (int) Long.parseLong(fields[TERMINAL]);
             return Optional.of(new ProcStat(
-                    Long.parseLong(text.substring(0, nameStart).strip()),
+                    pid,
                     text.substring(nameStart + 1, nameEnd),
                     fields[0].charAt(0),
                     Long.parseLong(fields[PARENT]),
-                    (int) Long.parseLong(fields[TERMINAL]),
+                    terminal,
+                    terminal != 0 && Long.parseLong(fields[SESSION]) == pid,
+                    (Long.parseLong(fields[FLAGS]) & PF_FORKNOEXEC) != 0,
                     pair(fields, USER_TIME),
                     Long.parseLong(fields[USER_TIME + 1]),
                     pair(fields, USER_TIME + 2),

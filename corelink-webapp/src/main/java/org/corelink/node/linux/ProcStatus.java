@@ -23,8 +23,16 @@ public record ProcStatus(String text) {
 
     /** Whether it has a handler for a signal, or its main thread blocks it. */
     boolean catchesOrBlocks(int signal) {
+        return hasSignal("Cgt|Blk", signal);
+    }
+
+    public boolean ignores(int signal) {
+        return hasSignal("Ign", signal);
+    }
+
+    private boolean hasSignal(String masks, int signal) {
         return text.lines()
-                .filter(line -> line.matches("Sig(?:Cgt|Blk):\\s++[0-9a-f]++"))
+                .filter(line -> line.matches("Sig(?:" + masks + "):\\s++[0-9a-f]++"))
                 .anyMatch(line ->
                         new BigInteger(line.substring(line.indexOf(':') + 1).strip(), 16).testBit(signal - 1));
     }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
@@ -64,11 +65,24 @@ public final class ClientSteps {
                                 processes.stream().map(RunningProcess::pid)));
     }
 
-    /** Has a process in the background send SIGTERM to {@code later} once {@code awaited} have exited, or after the delay. */
-    public ClientSteps signalLater(List<RunningProcess> awaited, List<RunningProcess> later, Duration delay) {
-        return later.isEmpty()
-                ? this
-                : add("signal-later", Stream.of(delay.toSeconds(), identities(awaited), identities(later)));
+    /**
+     * Has a process in the background send the remaining signals of a killed job. Earlier clients only read the first three fields.
+     *
+     * @param first they already have their signal
+     * @param run the value of {@code CORELINK_RUN} in the job's processes; may be empty
+     * @param shared the IDs of processes that must not be taken for the job's
+     */
+    public ClientSteps signalLater(
+            Duration grace,
+            List<RunningProcess> trainings,
+            List<RunningProcess> later,
+            List<RunningProcess> first,
+            String run,
+            Set<Long> shared) {
+        String sharedIds = shared.stream().map(String::valueOf).collect(Collectors.joining(" "));
+        return add(
+                "signal-later",
+                Stream.of(grace.toSeconds(), identities(trainings), identities(later), identities(first), run, sharedIds));
     }
 
     private static String identities(List<RunningProcess> processes) {

@@ -36,6 +36,8 @@ class LinuxProcessTest {
                         'S',
                         1,
                         34_816,
+                        true,
+                        false,
                         7,
                         2,
                         70,

@@ -1,0 +1,30 @@
+package org.corelink.host;
+
+import java.time.Duration;
+import java.util.List;
+import org.corelink.host.ProcessTrees.Tree;
+import org.corelink.host.ProcessTrees.Way;
+import org.corelink.testing.NeedsPrograms;
+import org.corelink.testing.NeedsRoot;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** However a job is ended, its training saves, nothing new starts, and it exits promptly. {@link RealEndingsIT} has the long trees. */
+@NeedsRoot
+@NeedsPrograms({"gcc", "python3", "make", "tmux"})
+class EndingTableIT extends SharedQueueHost {
+    @Override
+    int gpus() {
+        return 16;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyTreeEndsWell(Way way) throws Exception {
+        List<Tree> trees = ProcessTrees.all().stream().filter(tree -> !tree.is("long")).toList();
+
+        ProcessTrees.assertEndedWell(
+                new ProcessTrees(node, folder, "--share 2").end(trees, way, Duration.ofSeconds(40), ProcessTrees.PROMPT),
+                way);
+    }
+}

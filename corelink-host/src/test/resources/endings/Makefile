@@ -1,0 +1,4 @@
+all: first second
+
+first second:
+	$(TRAIN)
