@@ -101,7 +101,8 @@ public final class JobRecordJson {
         if (waiting != null) {
             json.text("waiting", EnumWords.of(waiting.kind()))
                     .text("waitingFor", waiting.user())
-                    .number("waitingUntil", millis(waiting.until()));
+                    .number("waitingUntil", millis(waiting.until()))
+                    .number("keptFor", waiting.keptFor() == 0 ? null : (Long) waiting.keptFor());
         }
         JobFindings.Leftover leftover = findings.leftover();
         if (leftover != null) {
@@ -144,7 +145,8 @@ public final class JobRecordJson {
                                 .map(_ -> new WaitReason(
                                         json.constant("waiting", WaitReason.Kind.OTHER),
                                         json.text("waitingFor").orElse(""),
-                                        time(json, "waitingUntil")))
+                                        time(json, "waitingUntil"),
+                                        json.number("keptFor").orElse(0L)))
                                 .orElse(null),
                         json.text("leftover")
                                 .map(program -> new JobFindings.Leftover(program, requiredTime(json, "leftoverSince")))

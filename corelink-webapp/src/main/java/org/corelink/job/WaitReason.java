@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param user whose reservation it waits for; empty for other kinds
  * @param until the end of that reservation; null for other kinds
+ * @param keptFor the number of the job for which the GPUs are kept that this one could start on; 0 for none
  */
-public record WaitReason(Kind kind, String user, @Nullable Instant until) {
+public record WaitReason(Kind kind, String user, @Nullable Instant until, long keptFor) {
     /** The names are part of the API and of the records that nodes exchange. */
     public enum Kind {
         JOBS("Waiting for other jobs to finish."),
@@ -38,7 +39,15 @@ public record WaitReason(Kind kind, String user, @Nullable Instant until) {
     }
 
     public static WaitReason of(Kind kind) {
-        return new WaitReason(kind, "", null);
+        return new WaitReason(kind, "", null, 0);
+    }
+
+    public WaitReason withKeptFor(long number) {
+        return new WaitReason(kind, user, until, number);
+    }
+
+    public static String describeKept(String shortId) {
+        return "The free GPUs are being kept for " + shortId + ", which is ahead in the queue.";
     }
 
     /** Only for those who may see other users. */

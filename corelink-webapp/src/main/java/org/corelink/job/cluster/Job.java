@@ -255,8 +255,19 @@ public record Job(List<JobPart> parts, List<JobGpu> gpus) {
         return Optional.ofNullable(parts.getFirst().record().findings().waiting());
     }
 
-    /** The same as a sentence. */
+    /** The short ID of the job for which the GPUs are kept that this one could start on. */
+    public Optional<String> keptFor() {
+        return waitReason()
+                .filter(reason -> reason.keptFor() > 0)
+                .map(reason -> parts.getFirst().host() + "/" + reason.keptFor());
+    }
+
+    /** Why it is queued, as a sentence. */
     public String describeWait() {
+        Optional<String> keptFor = keptFor();
+        if (keptFor.isPresent()) {
+            return WaitReason.describeKept(keptFor.get());
+        }
         String search = stored() == null ? null : stored().search();
         return waitReason()
                 .map(reason -> reason.kind() == WaitReason.Kind.SEARCH && search != null && !search.isEmpty()

@@ -243,8 +243,7 @@ public final class JobEntries {
             case QUEUED ->
                 status.job()
                         .waitReason()
-                        .filter(reason -> reason.kind() != WaitReason.Kind.JOBS
-                                && (reason.kind() != WaitReason.Kind.PAUSE || pauses.isEmpty()))
+                        .filter(reason -> isWorthShowing(reason, pauses))
                         .map(_ -> status.job().describeWait())
                         .orElseGet(() -> paused(status.job(), pauses));
             case RUNNING -> progress(status, now).orElse(usage.hasCause() ? usage.diagnosis() : "");
@@ -252,6 +251,12 @@ public final class JobEntries {
             case UNKNOWN -> status.unknownReason();
             case FAILED, FINISHED, STOPPED -> status.isResultUnknown() ? "" : "Result: " + status.resultText() + ".";
         };
+    }
+
+    /** Waiting for other jobs goes without saying, and a known pause has its own text. */
+    private static boolean isWorthShowing(WaitReason reason, List<GpuPause> pauses) {
+        boolean isKnownPause = reason.kind() == WaitReason.Kind.PAUSE && !pauses.isEmpty();
+        return reason.keptFor() > 0 || (reason.kind() != WaitReason.Kind.JOBS && !isKnownPause);
     }
 
     private String paused(Job job, List<GpuPause> pauses) {

@@ -97,6 +97,7 @@ public final class JobListJson {
                 .waitReason()
                 .ifPresent(reason ->
                         json.text("waitReason", EnumWords.of(reason.kind())).text("waitUntil", reason.until()));
+        status.job().keptFor().ifPresent(id -> json.text("gpusKeptFor", id));
         status.leftover().ifPresent(leftover -> json.text("idleLeftover", leftover.program()));
         JobOptions options = status.job().options();
         json.number("timeLimitSeconds", options.limitSeconds())

@@ -13,8 +13,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.WaitReason;
@@ -22,6 +24,7 @@ import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.CudaObstacle;
 import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.node.reservation.Reservation;
 
 /** Decides which queued jobs get which GPUs, and why the others wait. It changes no job. */
@@ -38,6 +41,9 @@ final class GpuScheduler {
     private final Map<Integer, Duration> returned = new HashMap<>();
     /** Free GPUs are being kept for these. They stay in front, or users with fewer GPUs would keep taking those. */
     private final Set<QueueJob> collecting = new LinkedHashSet<>();
+
+    /** The number of the job for which the last assignment has kept each free GPU. */
+    private final Map<Gpu, Long> kept = new HashMap<>();
 
     private final SequencedSet<String> served = new LinkedHashSet<>();
     private QueueEvent.Sample sample = QueueEvent.Sample.NONE;
@@ -120,7 +126,13 @@ final class GpuScheduler {
     }
 
     /**
-     * The GPUs of the jobs whose turn it is, in order.
+     * The GPUs of the jobs whose turn it is, in order. Each job in turn
+     *
+     * <ol>
+     *   <li>joins a shared GPU that has room, unless it's another job's turn there,
+     *   <li>or gets free GPUs if there are enough,
+     *   <li>or keeps the free ones from later jobs, if it has waited for ten minutes and could start once other jobs end.
+     * </ol>
      *
      * @param isReady any other job keeps its position, but blocks nobody
      * @param isAbsent whether its command has yet to reconnect, and to say which GPUs it can use
@@ -131,8 +143,13 @@ final class GpuScheduler {
             Predicate<QueueJob> isReady,
             Predicate<QueueJob> isAbsent,
             Moment now) {
-        collecting.removeIf(job -> !(job.phase instanceof Phase.Queued));
         List<Lease> held = holders.stream().map(QueueJob::lease).toList();
+        Map<List<Object>, Set<Integer>> attainableByKind = new HashMap<>();
+        Function<QueueJob, Set<Integer>> attainable =
+                job -> attainableByKind.computeIfAbsent(kind(job.request), _ -> attainable(job.request, held));
+        Predicate<QueueJob> couldStart = job -> !attainable.apply(job).isEmpty();
+        collecting.removeIf(job -> !(job.phase instanceof Phase.Queued) || !couldStart.test(job));
+        kept.clear();
         List<Gpu> left = unheld(held);
         SharedGpus shared = new SharedGpus(parts, holders);
         Map<QueueJob, List<Gpu>> given = new LinkedHashMap<>();
@@ -163,11 +180,11 @@ final class GpuScheduler {
                 shared.join(
                                 job,
                                 gpu -> isUsableWhenReturned(gpu, job.request),
-                                group -> hasTurn(group, turns, line, isWaiting))
+                                group -> hasTurn(group, turns, line, isWaiting.and(couldStart)))
                         .ifPresent(gpu -> given.put(job, List.of(gpu)));
             }
             if (!left.isEmpty() && isWaiting.test(job) && !unsatisfied.contains(kind(job.request))) {
-                take(job, left, isAbsent.test(job), now)
+                take(job, left, isAbsent.test(job), attainable, now)
                         .ifPresentOrElse(
                                 gpus -> {
                                     given.put(job, gpus);
@@ -218,12 +235,15 @@ final class GpuScheduler {
     }
 
     /** Removes what the job gets or keeps from {@code left}. Empty if that isn't enough. */
-    private Optional<List<Gpu>> take(QueueJob job, List<Gpu> left, boolean isAbsent, Moment now) {
+    private Optional<List<Gpu>> take(
+            QueueJob job, List<Gpu> left, boolean isAbsent, Function<QueueJob, Set<Integer>> attainable, Moment now) {
         GpuRequest request = job.request;
-        List<Gpu> suitable =
-                suitable(left.stream().filter(gpu -> isUsable(gpu, request)).toList(), request.choice()::accepts);
-        if (isAbsent || suitable.isEmpty()) {
-            left.removeAll(suitable);
+        List<Gpu> suitable = suitable(usable(left, request), request.choice()::accepts);
+        if (suitable.isEmpty()) {
+            return Optional.empty();
+        }
+        if (isAbsent) {
+            keep(job, attainable.apply(job), left);
             return Optional.empty();
         }
         // The user's reserved GPUs come first, so that the others stay free.
@@ -232,13 +252,78 @@ final class GpuScheduler {
                 .pick(suitable, request.count());
         if (chosen.isPresent()) {
             chosen.get().forEach(gpu -> left.removeAll(gpu.parts()));
-        } else if (now.hasReached(request.since().plus(PASSED))) {
-            left.removeAll(suitable);
+        } else if (now.hasReached(request.since().plus(PASSED))
+                && !attainable.apply(job).isEmpty()) {
+            keep(job, attainable.apply(job), left);
             if (order == QueueOrder.FAIR) {
                 collecting.add(job);
             }
         }
         return chosen;
+    }
+
+    /** That includes a GPU which only matches the search once it has cooled down, or later jobs would keep it hot. */
+    private void keep(QueueJob job, Set<Integer> attainable, List<Gpu> left) {
+        for (Gpu gpu : suitable(usable(left, job.request), job.request.choice()::couldAccept)) {
+            if (attainable.contains(gpu.index())) {
+                left.removeAll(gpu.parts());
+                gpu.parts().forEach(part -> kept.put(part, job.number));
+            }
+        }
+    }
+
+    /** The indexes of the GPUs on which the request could start once other jobs end. Empty if that wouldn't be enough. */
+    private Set<Integer> attainable(GpuRequest request, List<Lease> held) {
+        List<Gpu> candidates = suitable(parts, request.choice()::couldAccept).stream()
+                .filter(gpu -> isAttainable(gpu, request, held))
+                .toList();
+        return withEnough(candidates, request).map(Gpu::index).collect(Collectors.toSet());
+    }
+
+    private boolean isAttainable(Gpu gpu, GpuRequest request, List<Lease> held) {
+        Availability availability = availability(gpu, request);
+        boolean isOutOfService = isBroken(gpu, availability)
+                || availability.has(Reason.MAINTENANCE)
+                || request.choice().isPaused(gpu);
+        if (isOutOfService || reservationsOfOthers(gpu, request).findAny().isPresent()) {
+            return false;
+        }
+        // A job's load can look like a desktop's, and its heat can fail a search, also just after its exit.
+        boolean hasJob = returned.containsKey(gpu.index())
+                || held.stream().anyMatch(lease -> lease.reservation().gpus().contains(gpu.index()));
+        boolean isFreeButUnsuitable =
+                isUsable(gpu, request) && !request.choice().accepts(gpu);
+        return hasJob || !(availability.has(Reason.DESKTOP) || isFreeButUnsuitable);
+    }
+
+    private static boolean isBroken(Gpu gpu, Availability availability) {
+        return CudaObstacle.of(gpu).isPresent() || availability.has(Reason.FAULT) || availability.has(Reason.NO_DATA);
+    }
+
+    /** Without the allocations of other schedulers, which end with their jobs. */
+    private Stream<Reservation> reservationsOfOthers(Gpu gpu, GpuRequest request) {
+        return sample.reserved().on(gpu.index()).stream()
+                .filter(each -> !each.job() && !each.user().equals(request.user()));
+    }
+
+    /** Those of the GPUs that can be used together with enough others. */
+    private static Stream<Gpu> withEnough(List<Gpu> gpus, GpuRequest request) {
+        return GpuVendor.together(gpus).stream()
+                .filter(group -> group.size() >= request.count())
+                .flatMap(List::stream);
+    }
+
+    /** The number of a job whose kept GPUs would let the request start now; 0 for none. */
+    long keptFor(GpuRequest request, List<Gpu> unassigned) {
+        if (kept.isEmpty()) {
+            return 0;
+        }
+        return withEnough(suitable(usable(unassigned, request), request.choice()::accepts), request)
+                .flatMap(gpu -> gpu.parts().stream())
+                .map(kept::get)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(0L);
     }
 
     /** A divided GPU is only given as a whole if none of the node's parts can match. */
@@ -247,6 +332,10 @@ final class GpuScheduler {
                 ? sample.gpus().stream().filter(gpu -> !gpu.parts().isEmpty() && usable.containsAll(gpu.parts()))
                 : usable.stream();
         return all.filter(accepts).toList();
+    }
+
+    private List<Gpu> usable(List<Gpu> gpus, GpuRequest request) {
+        return gpus.stream().filter(gpu -> isUsable(gpu, request)).toList();
     }
 
     /**
@@ -281,24 +370,21 @@ final class GpuScheduler {
             return WaitReason.of(WaitReason.Kind.PAUSE);
         }
         List<Gpu> working = matching.stream()
-                .filter(gpu -> CudaObstacle.of(gpu).isEmpty()
-                        && Stream.of(Reason.FAULT, Reason.NO_DATA, Reason.DESKTOP)
-                                .noneMatch(availability(gpu, request)::has))
+                .filter(gpu -> !isBroken(gpu, availability(gpu, request))
+                        && !availability(gpu, request).has(Reason.DESKTOP))
                 .toList();
         int spare = working.size() - request.count();
         if (spare < 0) {
             return WaitReason.of(WaitReason.Kind.UNAVAILABLE);
         }
-        List<Gpu> free =
-                unassigned.stream().filter(gpu -> isUsable(gpu, request)).toList();
+        List<Gpu> free = usable(unassigned, request);
         boolean isPicky = free.size() >= request.count() && !free.stream().allMatch(choice::accepts);
         return working.stream()
-                .flatMap(gpu -> sample.reserved().on(gpu.index()).stream())
-                .filter(each -> !each.job() && !each.user().equals(request.user()))
+                .flatMap(gpu -> reservationsOfOthers(gpu, request))
                 .sorted(Comparator.comparing(Reservation::end, Comparator.nullsFirst(Comparator.reverseOrder())))
                 .skip(spare)
                 .findFirst()
-                .map(each -> new WaitReason(WaitReason.Kind.RESERVATION, each.user(), each.end()))
+                .map(each -> new WaitReason(WaitReason.Kind.RESERVATION, each.user(), each.end(), 0))
                 .orElse(WaitReason.of(isPicky ? WaitReason.Kind.SEARCH : WaitReason.Kind.JOBS));
     }
 }

@@ -42,11 +42,14 @@ final class WaitReasons {
         if (!note.isEmpty() || !clients.isExpected(job.client(), now)) {
             return Shown.of(Kind.CLIENT, note);
         }
-        return job.request.isAfter(scheduler.sample().reboot())
-                ? Shown.of(Kind.REBOOT, "")
-                : new Shown(
-                        known.computeIfAbsent(
-                                GpuScheduler.kind(job.request), _ -> scheduler.explain(job.request, unassigned)),
-                        "");
+        GpuRequest request = job.request;
+        if (request.isAfter(scheduler.sample().reboot())) {
+            return Shown.of(Kind.REBOOT, "");
+        }
+        WaitReason reason = known.computeIfAbsent(
+                GpuScheduler.kind(request),
+                _ -> scheduler.explain(request, unassigned).withKeptFor(scheduler.keptFor(request, unassigned)));
+        // A command that has yet to reconnect can keep enough GPUs for itself.
+        return new Shown(reason.keptFor() == job.number ? reason.withKeptFor(0) : reason, "");
     }
 }

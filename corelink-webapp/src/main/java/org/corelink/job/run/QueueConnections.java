@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.job.WaitReason;
+import org.corelink.job.local.JournalEntry;
 import org.corelink.job.queue.Lease;
 import org.corelink.job.queue.QueueClient;
 import org.corelink.job.queue.QueueClient.Presence;
@@ -45,6 +47,15 @@ final class QueueConnections {
     void add(QueueEvent.Claim claim, String program, LineChannel channel) {
         Optional.ofNullable(claimants.put(claim.process(), new Claimant(channel, program)))
                 .ifPresent(old -> old.channel.close());
+    }
+
+    /** Passes the reason of a queued job on to its command, if it has one. */
+    void onListed(JournalEntry entry) {
+        WaitReason reason = entry.job().findings().waiting();
+        RunConnection run = entry.checkpoint() == null ? null : commands.get(entry.checkpoint().command());
+        if (run != null && reason != null) {
+            run.setWaitReason(reason);
+        }
     }
 
     /** A command already is the process that becomes the job, so it only has to be there. */

@@ -307,6 +307,7 @@ public final class QueueServer implements AutoCloseable {
             switch (effect) {
                 case QueueEffect.Publish(JournalEntry entry) -> {
                     recorder.publish(entry);
+                    connections.onListed(entry);
                     isUnpublished = true;
                 }
                 case QueueEffect.Offer offer

@@ -2,6 +2,7 @@ package org.corelink.job.run;
 
 import java.util.List;
 import org.corelink.job.JobLabels;
+import org.corelink.job.WaitReason;
 import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.GpuRequest;
 import org.corelink.job.queue.GpuSearch;
@@ -25,6 +26,7 @@ final class RunConnection {
     private boolean hasId;
     private int position;
     private String delay = "";
+    private long keptFor;
 
     RunConnection(RunQuestion question, RunRequest job, GpuSearch search, LineChannel channel) {
         this.question = question;
@@ -58,9 +60,14 @@ final class RunConnection {
         return new QueueEvent.Submit(call, request, labels, job.command(), null, question.waits(), null);
     }
 
+    synchronized void setWaitReason(WaitReason reason) {
+        keptFor = reason.keptFor();
+    }
+
     /** Tells the command its position, if that is news. */
     synchronized void report(int next, boolean isStorageFailing, RunMessages messages) {
-        String nextDelay = messages.delay(request, isStorageFailing);
+        String nextDelay = messages.delay(request, isStorageFailing)
+                + (keptFor == 0 ? "" : " " + WaitReason.describeKept(messages.id(keptFor)));
         int step = Math.min(next, MAX_REPORTED_POSITION + 1);
         if (step != position || !nextDelay.equals(delay)) {
             say(List.of(

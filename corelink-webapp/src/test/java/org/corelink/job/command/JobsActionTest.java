@@ -25,16 +25,20 @@ import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
+import org.corelink.job.JobRecordJson;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.QueueEngine;
+import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.shared.EnumWords;
+import org.corelink.shared.JsonFields;
+import org.corelink.shared.JsonObject;
 import org.corelink.ui.table.TerminalSyntax;
 import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.ClientTerminal;
@@ -141,6 +145,34 @@ class JobsActionTest {
         assertThat(jobs("anna", false, "--since=8h")).contains("1 finished since ");
         assertThatThrownBy(() -> jobs("anna", false, "--since", "8")).hasMessageContaining("12h");
         assertThatThrownBy(() -> jobs("anna", false, "-q", "--json")).hasMessageContaining("only one");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 7})
+    void queuedJobNamesTheOneForWhichGpusAreKept(long keptFor) throws Exception {
+        WaitReason reason = WaitReason.of(WaitReason.Kind.JOBS).withKeptFor(keptFor);
+        JobRecord job = new JobRecord(
+                8,
+                JobLabels.of(JobLabels.Starter.DETACHED, "anna", name, "", 1),
+                now,
+                null,
+                List.of(),
+                JobRecord.Processes.NONE,
+                null,
+                JobSummary.UNKNOWN,
+                null,
+                new JobFindings(null, null, List.of(), reason, null));
+        // As another node gets it.
+        records.put(
+                JobRecordJson.read(JsonObject.read(JsonFields.toText(json -> JobRecordJson.writeShared(json, job)))));
+
+        JsonObject listed = JsonObject.read(jobs("anna", false, "--json"))
+                .list("jobs", JsonObject.class)
+                .getFirst();
+        assertThat(listed.text("waitReason")).contains("jobs");
+        assertThat(listed.text("gpusKeptFor").orElse("")).isEqualTo(keptFor == 0 ? "" : "ws1/7");
+        assertThat(jobs("anna", false, "--long").contains("being kept for ws1/7"))
+                .isEqualTo(keptFor != 0);
     }
 
     private void addSimilarNames() {

@@ -24,6 +24,7 @@ import org.corelink.job.queue.QueueEffect.Outcome;
 import org.corelink.job.queue.QueueEffect.Reply;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.CudaObstacle;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuInventory;
 import org.corelink.node.linux.RunningProcess;
@@ -129,7 +130,110 @@ class NodeQueueTest {
         submit("/", 1);
         assertThat(reason(submit("/", 1))).isEqualTo(WaitReason.Kind.JOBS);
         assertThat(job(submit("/", 2)).findings().waiting())
-                .isEqualTo(new WaitReason(WaitReason.Kind.RESERVATION, "ben", end));
+                .isEqualTo(new WaitReason(WaitReason.Kind.RESERVATION, "ben", end, 0));
+    }
+
+    /** A job for one GPU, after one for both has waited for eleven minutes. */
+    private JobRecord smallJobBehind() {
+        submit("/", 2);
+        pass(660);
+        long small = submit("/", 1);
+        pass(2);
+        return job(small);
+    }
+
+    private void setGpu0(Reason reason) {
+        gpus = List.of(GPUS.getFirst().with(Availability.of(reason)), GPUS.getLast());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"reserved", "FAULT", "NO_DATA", "DESKTOP", "missing", "AMD", "prohibited", "paused", "hot"})
+    void noGpuIsKeptForAJobThatTheEndOfOthersWouldNotHelp(String gpu0) {
+        switch (gpu0) {
+            case "reserved" -> reserved = List.of(new Reservation(List.of(0), "ben", null, "", null, false));
+            case "missing" -> gpus = GPUS.subList(1, 2);
+            case "AMD" -> gpus = List.of(GPUS.getFirst().withModel("AMD Instinct MI210"), GPUS.getLast());
+            case "prohibited" -> gpus = List.of(CudaObstacle.PROHIBITED.addTo(GPUS.getFirst()), GPUS.getLast());
+            case "paused" -> setGpu0(Reason.UNUSABLE);
+            case "hot" -> {}
+            default -> setGpu0(Reason.valueOf(gpu0));
+        }
+        queue.add(
+                request(2, new GpuChoice() {
+                    @Override
+                    public boolean accepts(Gpu gpu) {
+                        return gpu.index() == 1 || !gpu0.equals("hot");
+                    }
+
+                    @Override
+                    public boolean couldAccept(Gpu gpu) {
+                        return true;
+                    }
+
+                    @Override
+                    public boolean isPaused(Gpu gpu) {
+                        return gpu.index() == 0 && gpu0.equals("paused");
+                    }
+                }),
+                "/",
+                null);
+        pass(660);
+        long small = queue.add(request(1, gpu -> gpu.index() == 1), "/", null);
+
+        assertThat(on(1)).containsExactly(small);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"PROCESS", "UNLISTED_MEMORY", "RECENT_USE", "Slurm", "own reservation"})
+    void gpuIsKeptForAJobThatOnlyWaitsForOthersAndTheNextSaysSo(String gpu0) {
+        switch (gpu0) {
+            case "Slurm" -> reserved = List.of(Reservation.ofSlurm(List.of(0), "ben", null, "7"));
+            case "own reservation" -> {
+                reserved = List.of(new Reservation(List.of(0), "anna", null, "", null, false));
+                setGpu0(Reason.PROCESS);
+            }
+            default -> setGpu0(Reason.valueOf(gpu0));
+        }
+        WaitReason jobs = WaitReason.of(WaitReason.Kind.JOBS);
+
+        assertThat(smallJobBehind().findings().waiting()).isEqualTo(jobs.withKeptFor(1));
+        assertThat(job(1).findings().waiting()).isEqualTo(jobs);
+        assertThat(job(submit("/", 2)).findings().waiting())
+                .as("the kept GPU wouldn't be enough")
+                .isEqualTo(jobs);
+    }
+
+    @Test
+    void keptGpuIsGivenAwayOnceTheOtherIsReserved() {
+        setGpu0(Reason.PROCESS);
+        long small = smallJobBehind().number();
+        long next = submit("/", 1);
+        reserved = List.of(new Reservation(List.of(0), "ben", null, "", null, false));
+
+        assertThat(on(1)).containsExactly(small);
+        assertThat(job(next).findings().waiting().keptFor()).isZero();
+    }
+
+    @Test
+    void loadThatAJobLeavesBesideADesktopDoesNotCostTheKeptGpu() {
+        long first = submit("/", 1);
+        smallJobBehind();
+        setGpu0(Reason.DESKTOP);
+        pass(2);
+        exit(first);
+        assertThat(on(1)).isEmpty();
+        gpus = GPUS;
+        assertThat(on(1)).containsExactly(2L);
+    }
+
+    @Test
+    void sharedGpuDoesNotDrainForAJobThatCannotStart() {
+        setGpu0(Reason.FAULT);
+        submit("/", 2);
+        submitShared(3, 2);
+        assertThat(on(1)).containsExactly(2L, 3L);
+        exit(2);
+        assertThat(on(1)).containsExactly(3L, 4L);
     }
 
     @Test
