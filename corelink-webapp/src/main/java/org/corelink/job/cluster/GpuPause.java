@@ -18,6 +18,7 @@ import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A GPU that gets no jobs of one sweep for a while, because it seems to fail them all.
@@ -26,10 +27,15 @@ import org.corelink.job.JobState;
  * jobs on the GPU have failed quickly, while another did well elsewhere. It ends when a job fails in the same way on another GPU, when its user runs a
  * command in the foreground that succeeds on this one, or after {@link #LENGTH}. If the next job then fails too, that is again the last of three.
  *
+ * <p>A {@link JobLoop} with a script or directory for each job has many sweeps. The same rule applies to it as a whole, with failures of three sweeps.
+ *
+ * @param sweep that of the last failure
+ * @param loop null if the pause is only for that sweep
  * @param firstJob the number of the earliest of the failures in a row
  * @param end it can be in the past, until another job has tried
  */
-public record GpuPause(NodeId node, String host, int gpu, String user, String sweep, long firstJob, Instant end) {
+public record GpuPause(
+        NodeId node, String host, int gpu, String user, String sweep, @Nullable JobLoop loop, long firstJob, Instant end) {
     public static final int FAILURES = 3;
 
     /** A job that fails later than this has had a working GPU. */
@@ -44,21 +50,26 @@ public record GpuPause(NodeId node, String host, int gpu, String user, String sw
         return now.isBefore(end);
     }
 
+    public boolean appliesTo(String jobUser, String jobSweep, Instant now) {
+        return user.equals(jobUser) && (loop == null ? sweep.equals(jobSweep) : loop.includes(jobSweep, now));
+    }
+
     /** The GPUs of a node that are paused for a sweep now, in order. */
     public static List<Integer> gpus(List<GpuPause> pauses, String user, String sweep, NodeId node, Instant now) {
         return pauses.stream()
-                .filter(pause -> pause.isActive(now)
-                        && pause.user.equals(user)
-                        && pause.sweep.equals(sweep)
-                        && pause.node.equals(node))
+                .filter(pause -> pause.isActive(now) && pause.appliesTo(user, sweep, now) && pause.node.equals(node))
                 .map(GpuPause::gpu)
+                .distinct()
                 .sorted()
                 .toList();
     }
 
     /** For its user. */
     public String explain(Function<Instant, String> clock) {
-        return "GPU " + gpu + " on " + host + " gets none of your jobs of sweep:" + sweep + " until " + clock.apply(end)
+        String jobs = loop == null
+                ? "your jobs of sweep:" + sweep
+                : "the jobs that you submitted together with " + host + "/" + firstJob;
+        return "GPU " + gpu + " on " + host + " gets none of " + jobs + " until " + clock.apply(end)
                 + ", because " + FAILURES
                 + " in a row failed on it within a minute. If the GPU is fine, end the pause by running this on " + host
                 + ": corelink run --search gpu=" + gpu + " -- true";
@@ -86,26 +97,40 @@ public record GpuPause(NodeId node, String host, int gpu, String user, String sw
                         part.record().labels().starter() == JobLabels.Starter.RUN && isIn(part, JobState.FINISHED))
                 .toList();
         parts.stream()
-                .filter(part -> !part.record().labels().sweep().isEmpty()
-                        && part.record().start() != null)
-                .sorted(Comparator.comparing((JobPart part) -> part.record().begin())
-                        .thenComparingLong(part -> part.record().number()))
+                .filter(part -> !part.record().labels().sweep().isEmpty())
                 .collect(Collectors.groupingBy(
                         part -> part.record().labels().user() + " "
                                 + part.record().labels().sweep(),
                         TreeMap::new,
                         Collectors.toList()))
                 .values()
-                .forEach(jobs -> jobs.stream()
-                        .filter(job -> isQuickFailure(job.record()))
-                        .flatMap(job -> job.record().givenGpus().stream().map(gpu -> new Job.GpuKey(job.node(), gpu)))
-                        .distinct()
-                        .forEach(gpu -> of(gpu, jobs, checks).ifPresent(pauses::add)));
+                .forEach(sweep -> pauses.addAll(find(sweep, null, checks)));
+        for (List<JobPart> jobs : JobLoop.split(parts)) {
+            JobLoop loop = JobLoop.of(jobs);
+            if (loop.sweeps().size() >= FAILURES) {
+                pauses.addAll(find(jobs, loop, checks));
+            }
+        }
         return pauses;
     }
 
-    /** {@code jobs} are those of one sweep, in the order of their starts. {@code checks} have succeeded in the foreground. */
-    private static Optional<GpuPause> of(Job.GpuKey gpu, List<JobPart> jobs, List<JobPart> checks) {
+    private static List<GpuPause> find(List<JobPart> jobs, @Nullable JobLoop loop, List<JobPart> checks) {
+        List<JobPart> started = jobs.stream()
+                .filter(job -> job.record().start() != null)
+                .sorted(Comparator.comparing((JobPart job) -> job.record().begin())
+                        .thenComparingLong(job -> job.record().number()))
+                .toList();
+        return started.stream()
+                .filter(job -> isQuickFailure(job.record()))
+                .flatMap(job -> job.record().givenGpus().stream().map(gpu -> new Job.GpuKey(job.node(), gpu)))
+                .distinct()
+                .flatMap(gpu -> of(gpu, started, loop, checks).stream())
+                .toList();
+    }
+
+    /** {@code jobs} are those of one sweep or loop, in the order of their starts. {@code checks} have succeeded in the foreground. */
+    private static Optional<GpuPause> of(
+            Job.GpuKey gpu, List<JobPart> jobs, @Nullable JobLoop loop, List<JobPart> checks) {
         Predicate<JobPart> isHere =
                 job -> job.node().equals(gpu.node()) && job.record().givenGpus().contains(gpu.gpu());
         JobLabels labels = jobs.getFirst().record().labels();
@@ -121,9 +146,10 @@ public record GpuPause(NodeId node, String host, int gpu, String user, String sw
                 .takeWhile(job ->
                         isQuickFailure(job.record()) && job.record().begin().isAfter(checked))
                 .toList();
-        if (streak.size() < FAILURES
+        List<JobPart> failures = loop == null ? streak : JobLoop.evidence(streak);
+        if (failures.size() < FAILURES
                 || !isGpuAtFault(
-                        streak.subList(0, FAILURES).reversed(),
+                        failures.subList(0, FAILURES).reversed(),
                         jobs.stream().filter(isHere.negate()).toList())) {
             return Optional.empty();
         }
@@ -133,7 +159,8 @@ public record GpuPause(NodeId node, String host, int gpu, String user, String sw
                 last.host(),
                 gpu.gpu(),
                 labels.user(),
-                labels.sweep(),
+                last.record().labels().sweep(),
+                loop,
                 streak.getLast().record().number(),
                 result(last).time().plus(LENGTH)));
     }

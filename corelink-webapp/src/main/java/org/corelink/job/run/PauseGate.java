@@ -38,10 +38,14 @@ final class PauseGate {
     private record Place(String user, int gpu) {}
 
     @Impure
+    private record Key(GpuSearch search, List<Integer> pausedGpus) {}
+
+    @Impure
     private record Choice(GpuSearch search, String sweep, PauseGate gate) implements GpuChoice {
         @Override
         public Object key() {
-            return gate.of(search.user(), sweep).isEmpty() ? List.of(search, gate) : this;
+            // A loop can have thousands of sweeps with the same pauses.
+            return new Key(search, gate.of(search.user(), sweep).stream().map(GpuPause::gpu).toList());
         }
 
         @Override
@@ -81,8 +85,7 @@ final class PauseGate {
         return paused.isEmpty()
                 ? List.of()
                 : paused.stream()
-                        .filter(pause ->
-                                pause.user().equals(user) && pause.sweep().equals(sweep))
+                        .filter(pause -> pause.appliesTo(user, sweep, Instant.now()))
                         .toList();
     }
 

@@ -25,6 +25,7 @@ import org.corelink.job.JobResult;
 import org.corelink.job.JobSummary;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GpuPauseTest {
@@ -190,6 +191,70 @@ class GpuPauseTest {
 
         change(index, job -> job.with(job.labels().with(sweep("b"))));
         assertThat(paused(30)).isEmpty();
+    }
+
+    /** Sets the sweep and the second of the submission of each job so far. */
+    private void submitAs(String sweeps, String seconds) {
+        for (int index = 0; index < jobs.size(); index++) {
+            JobLabels.Stored sweep = sweep(sweeps.substring(index, index + 1));
+            Instant submitted = START.plusSeconds(Long.parseLong(seconds.split(" ", -1)[index]));
+            change(
+                    index,
+                    job -> new JobRecord(
+                            job.number(),
+                            job.labels().with(sweep),
+                            submitted,
+                            job.start(),
+                            job.gpus(),
+                            job.processes(),
+                            job.result(),
+                            job.summary(),
+                            null));
+        }
+    }
+
+    /** The first job does well. The others start on GPU 3 at 100, 104 and so on, and fail after three seconds. */
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a script for each job              | abcd     | 90 90 91 91                | true
+        two jobs for each script           | aabbc    | 90 90 91 91 92             | true
+        a loop that sleeps                 | abcdefg  | 96 100 104 108 112 116 120 | true
+        a slow loop on a busy node         | abcdefg  | 0 10 20 30 40 50 60        | true
+        two failures                       | abc      | 90 90 91                   | false
+        tries that wait for their results  | abcdef   | 96 100 104 108 112 116     | false
+        tries typed on a busy node         | abcd     | 40 50 60 70                | false
+        two tries at once, and a third     | abcd     | 96 100 100 108             | false
+        many tries of two scripts          | abcbcbcb | 96 100 104 108 112 116 120 124 | false
+        a broken sweep between good ones   | abbbbc   | 90 90 90 91 91 91          | false
+        a loop long after the good job     | abcd     | 50 90 91 91                | false
+        """)
+    void loopOfSeveralSweepsIsPausedButNotTriesByHand(String name, String sweeps, String seconds, boolean isPaused) {
+        add("anna", "ws1", 0, 96, RUNNING, 0);
+        IntStream.range(0, sweeps.length() - 1).forEach(turn -> add("anna", "ws1", 3, 100 + 4 * turn, 103 + 4 * turn, 1));
+        submitAs(sweeps, seconds);
+
+        assertThat(paused(200)).as(name).isEqualTo(isPaused ? List.of("ws1:3") : List.of());
+    }
+
+    private List<Integer> pausedFor(String user, String sweep, int second) {
+        return GpuPause.gpus(GpuPause.find(jobs), user, sweep, new NodeId("ws1"), START.plusSeconds(second));
+    }
+
+    @Test
+    void pauseOfALoopCoversItsNextJobsAndEndsLikeASweeps() {
+        add("anna", "ws2", 0, 0, RUNNING, 0);
+        failThrice("anna", "ws1", 3);
+        add("anna", "ws2", 1, 29, RUNNING, 0);
+        submitAs("abcde", "0 0 1 1 20");
+        assertThat(pausedFor("anna", "e", 600)).containsExactly(3);
+        assertThat(pausedFor("anna", "new", 49)).containsExactly(3);
+        assertThat(pausedFor("anna", "new", 50)).isEmpty();
+        assertThat(pausedFor("ben", "new", 49)).isEmpty();
+        assertThat(GpuPause.find(jobs).getFirst().explain(_ -> "noon")).contains("together with ws1/2 until noon");
+
+        add("anna", "ws2", 2, 30, 35, 1);
+        submitAs("abcdef", "0 0 1 1 20 21");
+        assertThat(paused(40)).isEmpty();
     }
 
     @Test
