@@ -90,6 +90,24 @@ class QueueStorageIT extends SharedQueueHost {
         }
     }
 
+    /** With one inode left, one of the jobs starts. */
+    @ParameterizedTest
+    @CsvSource({"'', 0", "--output /dev/null, 0", "--output elsewhere.log, 1"})
+    void jobsWaitWhileNoFileCanBeCreated(String options, int freeInodes) throws Exception {
+        String holder = node.hold(BEN);
+        asRoot("mkdir -p state; mount -t tmpfs -o size=1m,nr_inodes=40 tmpfs state");
+        try {
+            asRoot("for i in 1 2 3; do XDG_STATE_HOME=$PWD/state corelink run -d " + options + " true; done >ids");
+            String last = node.as("0", "tail -n 1 ids").lines().findFirst().orElseThrow();
+            asRoot("touch state/filler{1..40}; rm state/filler[1-9]; touch state/filler{1.." + (9 - freeInodes)
+                    + "}; corelink kill " + holder);
+            awaitField(last, "waitReason", "files");
+            asRoot("rm state/filler*; corelink wait $(<ids) && [ -z \"$(find state -name '.room*')\" ]");
+        } finally {
+            node.as("0", "umount -l state");
+        }
+    }
+
     @Test
     void programThatAppearsEarlierOnThePathIsNotRun() throws Exception {
         String holder = node.hold(ANNA);
@@ -136,8 +154,9 @@ class QueueStorageIT extends SharedQueueHost {
     void restoreUndoesNothing() throws Exception {
         String holder = node.hold(BEN);
         String cancelled = node.submit(ANNA, "touch undone");
+        String finished = node.submit(ANNA, "true");
         asRoot("corelink backup backup.tar.gz --data " + node.host.data() + " && corelink kill " + cancelled + " "
-                + holder);
+                + holder + " && corelink wait " + finished);
         String live = node.hold(ANNA);
         String forgotten = node.submit(ANNA, "true");
         node.host.stopConsole();
@@ -147,6 +166,8 @@ class QueueStorageIT extends SharedQueueHost {
         String next = node.submit(BEN, "true");
         assertThat(next).isNotIn(live, forgotten);
         awaitField(live, "state", "running");
+        assertThat(node.field(cancelled, "resultCause")).isEqualTo("cancelled");
+        assertThat(node.field(finished, "resultKnown")).isEqualTo("false");
         assertThat(node.field(next, "state")).isEqualTo("queued");
         assertThat(node.as(ANNA, "corelink kill " + live)).startsWith("Killed");
         asRoot("corelink wait " + next);

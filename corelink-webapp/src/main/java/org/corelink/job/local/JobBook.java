@@ -193,6 +193,12 @@ final class JobBook {
         }
     }
 
+    /** After a restore, they may have ended in any way between the backup and the end of their boot. */
+    void endInterruptedAsUnknown(Tick now) {
+        interrupted.forEach(entry -> end(entry.job().ended(JobResult.unknown(lastAlive(entry), now.time()))));
+        interrupted.clear();
+    }
+
     /** When the latest finished or interrupted record of this Slurm job ends. */
     Optional<Instant> endOfSlurmJob(String id) {
         Predicate<JobRecord> matches =

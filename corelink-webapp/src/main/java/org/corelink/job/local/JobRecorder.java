@@ -153,6 +153,7 @@ public final class JobRecorder implements AutoCloseable {
     /** Call this after a restore, before any job is submitted. */
     public synchronized void onRestored() {
         book.skipNumbersSinceBackup(clock.get());
+        book.endInterruptedAsUnknown(clock.get());
         checkpoint(clock.get(), ServerState.RUNNING);
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.local.StoredRequest;
@@ -79,8 +80,13 @@ public sealed interface QueueEvent {
     /** The job's record has its result. */
     record Finished(long number) implements QueueEvent {}
 
-    /** The journal is from a backup. {@code live} has the jobs that are running, by their numbers. */
-    record Restored(long call, Map<Long, Lease> live) implements QueueEvent {}
+    /**
+     * The journal is from a backup.
+     *
+     * @param live the jobs that are running, by their numbers
+     * @param unstarted the numbers of those that are known never to have started
+     */
+    record Restored(long call, Map<Long, Lease> live, Set<Long> unstarted) implements QueueEvent {}
 
     /** The entries of all steps up to this one are stored, or that has failed and is tried again. */
     record Written(long step, boolean isStored) implements QueueEvent {}

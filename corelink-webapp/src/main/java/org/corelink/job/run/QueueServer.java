@@ -2,6 +2,7 @@ package org.corelink.job.run;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.access.AuditLog.AuditEvent;
 import org.corelink.cluster.ClusterView;
@@ -49,6 +51,7 @@ import org.corelink.node.syscall.ProcessEnd;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.files.BlockingThreads;
+import org.corelink.shared.files.TimedReads;
 import org.corelink.ui.terminal.CommandException;
 import org.jspecify.annotations.Nullable;
 
@@ -147,13 +150,30 @@ public final class QueueServer implements AutoCloseable {
                 messages.self().name(), messages.self().state().gpus(), RunQuestion::user);
         // Any process can have such variables, but no job has had a higher number.
         live.keySet().removeIf(number -> number > recorder.numbers().last());
-        var _ = thread.call(call -> new QueueEvent.Restored(call, live));
+        Set<Long> unstarted = recorder.records().select(JobRecord::isQueued).stream()
+                .filter(job -> job.command() != null && isUnstarted(job.command().file()))
+                .map(JobRecord::number)
+                .collect(Collectors.toSet());
+        var _ = thread.call(call -> new QueueEvent.Restored(call, live, unstarted));
         if (!recorder.write()) {
             throw new IOException("The job records can't be written");
         }
         Files.deleteIfExists(restored);
         PrivateFile.sync(node.data);
         isRestoring = false;
+    }
+
+    /** Whether a job file is there without its runner's mark. False if the server can't tell, as in a home on NFS. */
+    static boolean isUnstarted(String jobFile) {
+        try {
+            Path file = Path.of(jobFile);
+            return file.getParent() != null
+                    && TimedReads.call(
+                            file.getParent(),
+                            () -> Files.notExists(Path.of(jobFile + ".started")) && Files.exists(file));
+        } catch (IOException | InvalidPathException e) {
+            return false;
+        }
     }
 
     /** Gives out no GPU in this time. Commands of earlier releases that were queued return first, so that they keep their places. */

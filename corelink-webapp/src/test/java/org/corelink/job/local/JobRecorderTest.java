@@ -360,6 +360,19 @@ class JobRecorderTest {
     }
 
     @Test
+    void jobsInABackupOfAnEarlierBootAreNotLostWithThatBoot() {
+        run(100);
+        store(node.process(50), "/2.job");
+        node.boot(600, PreviousBoot.End.POWER);
+        node.recorder.onRestored();
+        pass(2);
+
+        assertThat(node.recorder.records().select(JobRecord::isOver))
+                .hasSize(2)
+                .noneMatch(job -> job.result().isKnown());
+    }
+
+    @Test
     void jobThatCannotBeWrittenIsNotOnDisk() throws Exception {
         Path records = node.data.resolve("job-records");
         Files.move(records, records.resolveSibling("away"));

@@ -337,9 +337,11 @@ class NodeQueueTest {
     @Test
     void restoreStartsNothingAndKeepsTheGpusOfLiveJobs() {
         long stale = submit("/", 1);
-        queue.on(new QueueEvent.Restored(0, Map.of(77L, lease(77))));
+        long ran = submit("/", 1);
+        queue.on(new QueueEvent.Restored(0, Map.of(77L, lease(77)), Set.of(stale)));
         assertThat(reason(submit("/", 2))).isEqualTo(WaitReason.Kind.JOBS);
         assertThat(job(stale).result().cause()).isEqualTo(Cause.CANCELLED);
+        assertThat(job(ran).result().isKnown()).isFalse();
         assertThat(queue.restart(List.of()).of(process(77))).isPresent();
     }
 
