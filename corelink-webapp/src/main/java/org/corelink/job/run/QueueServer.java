@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -70,6 +71,7 @@ public final class QueueServer implements AutoCloseable {
     final PauseGate pauses = new PauseGate();
 
     private final ExecutorService workers = BlockingThreads.onDemand("run-worker");
+    private final ExecutorService writer = BlockingThreads.upTo(1, "run-journal");
     private final HostPrograms programs = new HostPrograms(Path.of("/"));
     private final NodeQueue queue;
     private final QueueConnections connections;
@@ -102,7 +104,7 @@ public final class QueueServer implements AutoCloseable {
         runners = new Runners(unit);
         output = new JobOutput(runners, recorder);
         queue = new NodeQueue(order, recorder.boot(), recorder.numbers(), recorder.records()::find);
-        thread = new QueueThread(queue, recorder, new Effects());
+        thread = new QueueThread(queue, recorder, new Effects(), QueueClock::now, new LinkedBlockingQueue<>(), writer);
         messages = new RunMessages(book, node.view, () -> isOpen(QueueClock.now()));
         connections = new QueueConnections(thread, runners, messages);
         leaseFile = new LeaseFile(node.data, recorder.boot());
@@ -288,6 +290,7 @@ public final class QueueServer implements AutoCloseable {
     @Override
     public void close() {
         thread.close(connections::close);
+        writer.shutdown();
         workers.shutdownNow();
         if (!snapshot().leases().isEmpty() || !leaseFile.load().isEmpty()) {
             var _ = leaseFile.store(snapshot().leases());

@@ -12,6 +12,7 @@ import org.assertj.core.api.Assertions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.queue.GpuRequest;
+import org.corelink.job.queue.QueueClient;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.linux.RunningProcess;
 import org.jspecify.annotations.Nullable;
@@ -175,10 +176,21 @@ final class QueueLedger {
                 .count();
     }
 
-    void checkEnd(NodeJobs records) {
-        jobs.forEach(
-                job -> require(job.hasStarted || job.isExcused || job.isDiscarded, "5: %s has never run", job.name));
-        require(records.unfinished() == 0, "5: these never end: %s", records.select(job -> !job.isOver()));
+    /** On an idle node. Only jobs that need a reserved or lost GPU may be left. */
+    void checkEnd(NodeJobs records, Predicate<GpuRequest> canRun, Predicate<QueueClient> isAlive) {
+        for (Job job : select(each -> canRun.test(each.request))) {
+            require(job.hasStarted || job.isExcused || job.isDiscarded, "5: %s has never run", job.name);
+        }
+        for (JobRecord record : records.select(job -> !job.isOver())) {
+            Job job = select(each -> each.name.equals(record.labels().name())).getFirst();
+            require(
+                    record.isQueued() && !canRun.test(job.request) && isAlive.test(job.request.client()),
+                    "5: %s never ends",
+                    job.name);
+        }
+        for (Job job : select(each -> each.number != 0 && !each.hasStarted && !each.isExcused)) {
+            require(records.find(job.number).isQueued(), "3: %s has left the queue", job.name);
+        }
     }
 
     private static void require(boolean holds, String guarantee, Object... values) {

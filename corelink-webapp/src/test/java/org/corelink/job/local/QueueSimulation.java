@@ -27,6 +27,7 @@ import org.corelink.job.QueueOrder;
 import org.corelink.job.local.QueueLedger.Job;
 import org.corelink.job.queue.FormerQueue;
 import org.corelink.job.queue.GpuRequest;
+import org.corelink.job.queue.Lease;
 import org.corelink.job.queue.NodeQueue;
 import org.corelink.job.queue.QueueClient;
 import org.corelink.job.queue.QueueClient.Presence;
@@ -35,6 +36,8 @@ import org.corelink.job.queue.QueueEffect.Outcome;
 import org.corelink.job.queue.QueueEffect.Reply;
 import org.corelink.job.queue.QueueEvent;
 import org.corelink.job.queue.QueueEvent.Skip.Verdict;
+import org.corelink.job.queue.QueueSnapshot;
+import org.corelink.job.run.SteppedQueueThread;
 import org.corelink.node.NodeState;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuCondition;
@@ -51,7 +54,7 @@ import org.corelink.node.reservation.Reservations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One seed's run of the real queue, recorder and journal, between simulated users, runners and faults. Messages arrive in any order. The
+ * One seed's run of the real queue, its write logic, the recorder and the journal, between simulated users, runners and faults. Messages arrive in any order. The
  * runners keep no {@code .started} mark, so the server alone must prevent a second start.
  */
 final class QueueSimulation {
@@ -63,6 +66,10 @@ final class QueueSimulation {
     private static final int DIVIDED = 2;
     private static final List<Gpu> GPUS = List.of(gpu(0), gpu(1), dividedGpu());
     private static final List<String> USERS = List.of("anna", "ben", "chen");
+    /** This user's submissions start their own runner, whose jobs die with it. The other runners are systemd's. */
+    private static final String WITHOUT_SYSTEMD = "chen";
+
+    private static final int NO_GPU = -1;
     private static final List<String> DIRECTORIES = List.of("/vision", "/speech");
     private static final NodeState NODE = node();
 
@@ -75,6 +82,9 @@ final class QueueSimulation {
     /** Whether most detached jobs have {@code --share}. */
     private final boolean hasSharing;
 
+    /** Whether a reservation and a lost GPU outlast the faults. */
+    private final boolean hasLastingObstacles;
+
     private final Consumer<Supplier<String>> trace;
     private final SimulatedHost host = new SimulatedHost();
     private final SimulatedDisk disk;
@@ -84,6 +94,11 @@ final class QueueSimulation {
 
     private final Map<RunningProcess, Job> waiting = new LinkedHashMap<>();
     private List<Reservation> reserved = List.of();
+    /** Runners of systemd that have died, until it starts them again. */
+    private final Set<QueueClient> restarting = new HashSet<>();
+
+    private @Nullable RunningProcess ownRunner;
+    private int lostGpu = NO_GPU;
     private boolean isInMaintenance;
     private boolean hasFaults = true;
 
@@ -92,17 +107,17 @@ final class QueueSimulation {
     private final Map<Long, Consumer<Reply>> calls = new HashMap<>();
     private final Set<RunningProcess> watched = new LinkedHashSet<>();
     private JobRecorder recorder;
-    private NodeQueue queue;
+    private SteppedQueueThread queue;
+    private QueueEvent.Sample sample;
+    private @Nullable Runnable hungWrite;
     private long lastCall;
-    private long appended;
-    private long stored;
-    private boolean isWriting;
 
     QueueSimulation(long seed, Consumer<Supplier<String>> trace) {
         this.trace = trace;
         random = new Random(seed);
         speed = 1 + Math.floorMod(seed, 3);
         hasSharing = seed % 5 >= 3;
+        hasLastingObstacles = seed % 2 == 1;
         disk = new SimulatedDisk(random);
         startServer();
     }
@@ -152,10 +167,17 @@ final class QueueSimulation {
         hasFaults = false;
         disk.mode = SimulatedDisk.Mode.WORKING;
         missing.clear();
-        reserved = List.of();
+        restarting.clear();
+        reserved = hasLastingObstacles ? reserveOne() : List.of();
+        lostGpu = hasLastingObstacles ? random.nextInt(GPUS.size()) : NO_GPU;
         isInMaintenance = false;
+        sample();
         settle(80);
-        if (hasSharing) {
+        if (hasLastingObstacles) {
+            log("GPU " + lostGpu + " stays lost, and " + reserved + " stays, until large jobs can keep GPUs");
+            host.pass(Duration.ofMinutes(10));
+        }
+        if (hasSharing || hasLastingObstacles) {
             submit(null);
             settle(2);
         }
@@ -163,16 +185,40 @@ final class QueueSimulation {
             exit(running.getFirst());
             settle(2);
             List<Job> before = running;
-            running().stream().filter(job -> !before.contains(job)).forEach(job -> {
-                ledger.checkTurn(job, queue.snapshot().line().get());
-                if (before.stream().anyMatch(other -> other.process != null && other.gpus.equals(job.gpus))) {
-                    ledger.checkJoin(job, queue.snapshot().line().get());
-                }
-            });
+            running().stream().filter(job -> !before.contains(job)).forEach(job -> checkFairness(job, before));
         }
         startServer();
         settle(1);
-        ledger.checkEnd(recorder.records());
+        ledger.checkEnd(recorder.records(), this::canRun, client -> presence(client) != Presence.GONE);
+    }
+
+    /** Only jobs that could have used its GPU compete with one that has started. */
+    private void checkFairness(Job started, List<Job> runningBefore) {
+        List<GpuRequest> rivals = queue.snapshot().line().get().stream()
+                .filter(other -> started.gpus.stream().allMatch(gpu -> isOpenTo(other.user(), gpu)))
+                .filter(this::canRun)
+                .toList();
+        ledger.checkTurn(started, rivals);
+        if (runningBefore.stream().anyMatch(other -> other.process != null && other.gpus.equals(started.gpus))) {
+            ledger.checkJoin(started, rivals);
+        }
+    }
+
+    /** Whether an idle node has enough whole GPUs or enough MIG instances for it. */
+    private boolean canRun(GpuRequest request) {
+        List<Gpu> open = GPUS.stream()
+                .filter(gpu -> isOpenTo(request.user(), gpu))
+                .flatMap(gpu -> gpu.parts().stream())
+                .toList();
+        long instances = open.stream().filter(Gpu::isPart).count();
+        return Math.max(instances, open.size() - instances) >= request.count();
+    }
+
+    private boolean isOpenTo(String user, Gpu gpu) {
+        return gpu.index() != lostGpu
+                && reserved.stream()
+                        .allMatch(each ->
+                                each.user().equals(user) || !each.gpus().contains(gpu.index()));
     }
 
     private void act() {
@@ -202,16 +248,14 @@ final class QueueSimulation {
     }
 
     private void injectFault() {
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(19)) {
             case 0, 1, 2 -> startServer();
             case 3 -> reboot();
             case 4 ->
                 host.clockError =
                         Duration.ofHours(pick(List.of(0, 0, -2, 2, -960, 960)).orElseThrow());
             case 5 -> isInMaintenance = random.nextInt(4) == 0;
-            case 6 ->
-                reserved = List.of(new Reservation(
-                        List.of(random.nextInt(GPUS.size())), pick(USERS).orElseThrow(), null, "", null, false));
+            case 6 -> reserved = reserveOne();
             case 7 ->
                 pick(DIRECTORIES)
                         .filter(directory -> !missing.remove(directory))
@@ -219,11 +263,46 @@ final class QueueSimulation {
             case 8 -> pick(List.copyOf(waiting.keySet())).ifPresent(this::interrupt);
             case 9, 10, 11 ->
                 disk.mode = pick(List.of(SimulatedDisk.Mode.values())).orElseThrow();
+            case 12 -> killOwnRunner();
+            case 13 -> restarting.add(QueueClient.runner(random.nextInt(USERS.size()), null));
+            case 14 -> lostGpu = lostGpu == NO_GPU ? random.nextInt(GPUS.size()) : NO_GPU;
             default -> disk.mode = SimulatedDisk.Mode.WORKING;
         }
         log("disk " + disk.mode + ", clock off by " + host.clockError + ", missing " + missing + ", maintenance "
-                + isInMaintenance);
+                + isInMaintenance + ", lost GPU " + lostGpu);
         sample();
+    }
+
+    private List<Reservation> reserveOne() {
+        return List.of(new Reservation(
+                List.of(random.nextInt(GPUS.size())), pick(USERS).orElseThrow(), null, "", null, false));
+    }
+
+    private void killOwnRunner() {
+        if (ownRunner != null) {
+            log("runner " + ownRunner.pid() + " is killed");
+            ledger.select(job -> ownRunner.equals(job.request.client().process()))
+                    .forEach(job -> job.isExcused = true);
+            host.kill(ownRunner);
+            ownRunner = null;
+        }
+    }
+
+    private QueueClient runner(String user, long uid) {
+        if (!user.equals(WITHOUT_SYSTEMD)) {
+            return QueueClient.runner(uid, null);
+        }
+        if (ownRunner == null) {
+            ownRunner = host.spawn(uid);
+        }
+        return QueueClient.runner(uid, ownRunner);
+    }
+
+    private Presence presence(QueueClient client) {
+        if (client.process() != null && !host.isRunning(client.process())) {
+            return Presence.GONE;
+        }
+        return restarting.contains(client) ? Presence.DISCONNECTED : Presence.CONNECTED;
     }
 
     private void interrupt(RunningProcess process) {
@@ -238,6 +317,7 @@ final class QueueSimulation {
         List.copyOf(waiting.keySet()).forEach(this::interrupt);
         ledger.select(retries::containsKey).forEach(job -> job.isExcused = true);
         retries.clear();
+        killOwnRunner();
         running().forEach(job -> job.process = null);
         host.reboot();
         startServer();
@@ -253,15 +333,17 @@ final class QueueSimulation {
         messages.clear();
         calls.clear();
         watched.clear();
-        appended = 0;
-        stored = 0;
-        isWriting = false;
+        hungWrite = null;
+        sample = new QueueEvent.Sample(List.of(), Duration.ZERO, new Reservations(List.of()), null, false);
         recorder = new JobRecorder(
                 disk, host, () -> new Tick(host.now().time(), host.now().uptime()));
-        queue = new NodeQueue(QueueOrder.FAIR, host.boot(), recorder.numbers(), recorder.records()::find);
+        queue = new SteppedQueueThread(
+                new NodeQueue(QueueOrder.FAIR, host.boot(), recorder.numbers(), recorder.records()::find),
+                recorder,
+                host::now,
+                new Server());
         recorder.useQueue(() -> queue.snapshot().holders(), number -> send(new QueueEvent.Finished(number)));
-        finish(queue.resume(
-                new FormerQueue(recorder.takeRunJobs(), List.of(), recorder.records(), _ -> _ -> true), host.now()));
+        queue.resume(new FormerQueue(recorder.takeRunJobs(), List.of(), recorder.records(), _ -> _ -> true));
         recorder.update(NODE);
         messages.addAll(retries.values());
     }
@@ -280,25 +362,36 @@ final class QueueSimulation {
         host.pass(Duration.ofSeconds(1));
         recorder.update(NODE);
         sample();
-        apply(new QueueEvent.Tick());
+        if (hungWrite != null) {
+            messages.add(hungWrite);
+            hungWrite = null;
+        }
+        queue.tick();
         noticeExits();
         queue.snapshot().clients().values().stream()
                 .sorted(Comparator.comparing(known -> known.client().toString()))
                 .forEach(known -> {
-                    QueueClient client = known.client();
-                    if (client.isCommand()
-                            ? !host.isRunning(client.process())
-                            : known.presence() != Presence.CONNECTED) {
-                        apply(new QueueEvent.Contact(
-                                client, client.isCommand() ? Presence.GONE : Presence.CONNECTED, ""));
+                    Presence presence = presence(known.client());
+                    // A command connects by submitting its job again.
+                    boolean isNoticed = presence == Presence.GONE || !known.client().isCommand();
+                    if (isNoticed && presence != known.presence()) {
+                        apply(new QueueEvent.Contact(known.client(), presence, ""));
                     }
                 });
+        if (random.nextInt(15) == 0) {
+            restarting.clear();
+        }
     }
 
     private void sample() {
         host.pass(Duration.ofMillis(1));
-        List<Gpu> gpus = isInMaintenance ? NODE.drained().gpus() : GPUS;
-        apply(new QueueEvent.Sample(gpus, host.now().uptime(), new Reservations(reserved), null, true));
+        List<Gpu> gpus = new ArrayList<>(isInMaintenance ? NODE.drained().gpus() : GPUS);
+        if (lostGpu != NO_GPU) {
+            Gpu gpu = gpus.get(lostGpu);
+            gpus.set(lostGpu, new Gpu(gpu.inventory(), gpu.reading(), GpuCondition.error(GpuCondition.LOST)));
+        }
+        sample = new QueueEvent.Sample(gpus, host.now().uptime(), new Reservations(reserved), null, true);
+        queue.refresh();
     }
 
     private void noticeExits() {
@@ -322,7 +415,7 @@ final class QueueSimulation {
         long uid = hasFaults ? USERS.indexOf(user) : USERS.size();
         QueueClient client = original == null && random.nextInt(4) == 0
                 ? QueueClient.command(host.spawn(uid))
-                : QueueClient.runner(uid, null);
+                : runner(user, uid);
         Job job = new Job(
                 new GpuRequest(
                         client,
@@ -379,6 +472,7 @@ final class QueueSimulation {
             return;
         }
         long old = replaced == null ? 0 : replaced.number();
+        RunningProcess runner = request.client().process();
         JobLabels labels = JobLabels.of(
                         isCommand ? JobLabels.Starter.RUN : JobLabels.Starter.DETACHED,
                         request.user(),
@@ -390,9 +484,9 @@ final class QueueSimulation {
         apply(new QueueEvent.Submit(
                 lastCall,
                 request,
-                isCommand ? labels : labels.with(new JobLabels.Stored("", true, old == 0 ? "" : "ws1/" + old, "", "")),
+                isCommand ? labels : labels.with(new JobLabels.Stored("", runner == null, old == 0 ? "" : "ws1/" + old, "", "")),
                 new JobCommand("python", job.directory, "").withFile(job.file()),
-                isCommand ? null : new StoredRequest(request.client().uid(), null, "", null, "", "", "", old),
+                isCommand ? null : new StoredRequest(request.client().uid(), runner, "", null, "", "", "", old),
                 waits,
                 replaced));
     }
@@ -417,6 +511,9 @@ final class QueueSimulation {
         QueueClient client = offer.client();
         if (client.isCommand()) {
             apply(new QueueEvent.Claim(offer.number(), "", client.process(), null, false));
+            return;
+        }
+        if (presence(client) != Presence.CONNECTED) {
             return;
         }
         Job job = job(offer.file().substring(offer.file().lastIndexOf('/') + 1));
@@ -470,41 +567,51 @@ final class QueueSimulation {
     }
 
     private void apply(QueueEvent event) {
-        if (!(event instanceof QueueEvent.Sample || event instanceof QueueEvent.Tick)) {
-            log(event);
-        }
-        finish(queue.on(event, host.now()));
+        log(event);
+        queue.apply(event);
     }
 
-    private void finish(NodeQueue.Step step) {
-        step.entries().forEach(this::checkGpus);
-        recorder.append(step.entries());
-        appended = step.number();
-        step.effects().forEach(this::carryOut);
-        if (stored < appended && !isWriting && disk.mode != SimulatedDisk.Mode.HUNG) {
-            isWriting = true;
-            messages.add(() -> {
-                QueueEvent.Written written = new QueueEvent.Written(step.number(), recorder.write());
-                messages.add(() -> {
-                    isWriting = false;
-                    stored = written.isStored() ? written.step() : stored;
-                    apply(written);
-                });
-            });
+    private final class Server implements SteppedQueueThread.Server {
+        @Override
+        public QueueEvent.Sample sample() {
+            return sample;
+        }
+
+        @Override
+        public void onStep(QueueSnapshot before, List<QueueEffect> effects) {
+            queue.snapshot().leases().stream()
+                    .filter(lease -> !before.isEmpty() && waiting.containsKey(lease.process()))
+                    .filter(lease -> !before.holders().containsKey(lease.run()))
+                    .forEach(QueueSimulation.this::checkGpus);
+            effects.forEach(QueueSimulation.this::carryOut);
+        }
+
+        @Override
+        public void scheduleWrite(Runnable write) {
+            messages.add(() -> attempt(write));
+        }
+
+        private void attempt(Runnable write) {
+            log("a write finds the disk " + disk.mode);
+            if (disk.mode == SimulatedDisk.Mode.HUNG) {
+                hungWrite = () -> attempt(write);
+            } else {
+                write.run();
+            }
+        }
+
+        @Override
+        public void schedule(Runnable task) {
+            messages.add(task);
         }
     }
 
-    private void checkGpus(JournalEntry entry) {
-        JobRecord job = entry.job();
-        if (!job.isOver() && !job.isQueued()) {
-            assertThat(isInMaintenance)
-                    .as("Guarantee 2: a start in maintenance")
-                    .isFalse();
-            assertThat(reserved)
-                    .as("Guarantee 2: a start on a reserved GPU")
-                    .noneMatch(each -> each.hasAny(job.givenGpus())
-                            && !each.user().equals(job.labels().user()));
-        }
+    /** For a lease that a waiting process has just been granted. */
+    private void checkGpus(Lease lease) {
+        assertThat(isInMaintenance).as("Guarantee 2: a start in maintenance").isFalse();
+        assertThat(lease.of(GPUS))
+                .as("Guarantee 2: a start on a reserved or lost GPU")
+                .allMatch(gpu -> isOpenTo(lease.reservation().user(), gpu));
     }
 
     private void carryOut(QueueEffect effect) {

@@ -22,7 +22,7 @@ class QueueSimulationTest {
         assertThat(trace())
                 .isEqualTo(trace())
                 .contains(
-                        "NOT_STORED", "CONFLICT", "MIG-1", "misses its response", "the power is cut", "verdict=LATER");
+                        "NOT_STORED", "CONFLICT", "MIG-1", "misses its response", "the power is cut", "verdict=LATER", "its runner was killed", "presence=DISCONNECTED", "stays lost");
     }
 
     private static String trace() {
