@@ -29,8 +29,9 @@ final class QueueClients {
         return wasSeen;
     }
 
+    /** One that is gone doesn't count: its death must be noticed again for a job that arrives after it. */
     boolean knows(QueueClient client) {
-        return clients.containsKey(client);
+        return clients.containsKey(client) && contact(client).presence() != Presence.GONE;
     }
 
     QueueEvent.Contact contact(QueueClient client) {

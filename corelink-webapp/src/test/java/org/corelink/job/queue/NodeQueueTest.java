@@ -20,6 +20,7 @@ import org.corelink.job.QueueOrder;
 import org.corelink.job.WaitReason;
 import org.corelink.job.local.JournalEntry;
 import org.corelink.job.local.RunRequest;
+import org.corelink.job.queue.QueueClient.Presence;
 import org.corelink.job.queue.QueueEffect.Outcome;
 import org.corelink.job.queue.QueueEffect.Reply;
 import org.corelink.node.gpu.Availability;
@@ -307,6 +308,38 @@ class NodeQueueTest {
 
         assertThat(queue.replies.getLast().outcome()).isEqualTo(Outcome.CONFLICT);
         assertThat(job(old).labels().stored().rerunAs()).isEqualTo("ws1/" + rerun);
+    }
+
+    /** The records of the last boot's jobs appear once its end is known. */
+    @ParameterizedTest
+    @CsvSource({"130, ws1/2", "310, ''"})
+    void rerunOnlyWaitsSomeMinutesForTheOldRecord(int seconds, String link) {
+        long old = submit("/", 1);
+        queue.on(new QueueEvent.Cancel(0, List.of(old)));
+        JobRecord unlinked = job(old);
+        queue.add(request(1, _ -> false), "/", new QueueEvent.Replaced(old, false, true));
+        queue.records.trim(0, Instant.MAX);
+        assertThat(queue.records.find(old)).isNull();
+
+        queue.restart(List.of());
+        pass(seconds);
+        queue.records.put(unlinked);
+        pass(1);
+
+        assertThat(job(old).labels().stored().rerunAs()).isEqualTo(link);
+    }
+
+    @Test
+    void jobThatArrivesJustAfterItsRunnersDeathIsLostToo() {
+        QueueClient runner = QueueClient.runner(1_000, process(900));
+        for (int count = 0; count < 2; count++) {
+            long job = queue.add(new GpuRequest(runner, "anna", "train.py", 1, _ -> false, null, uptime, null), "/", null);
+            // The server only reports a change.
+            if (queue.snapshot().clients().get(runner).presence() != Presence.GONE) {
+                queue.on(new QueueEvent.Contact(runner, Presence.GONE, ""));
+            }
+            assertThat(job(job).result()).extracting(JobResult::cause).isEqualTo(Cause.RUNNER_LOST);
+        }
     }
 
     @Test
