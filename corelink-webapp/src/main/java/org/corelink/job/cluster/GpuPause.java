@@ -35,7 +35,14 @@ import org.jspecify.annotations.Nullable;
  * @param end it can be in the past, until another job has tried
  */
 public record GpuPause(
-        NodeId node, String host, int gpu, String user, String sweep, @Nullable JobLoop loop, long firstJob, Instant end) {
+        NodeId node,
+        String host,
+        int gpu,
+        String user,
+        String sweep,
+        @Nullable JobLoop loop,
+        long firstJob,
+        Instant end) {
     public static final int FAILURES = 3;
 
     /** A job that fails later than this has had a working GPU. */

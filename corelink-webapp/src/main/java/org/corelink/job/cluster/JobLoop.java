@@ -37,7 +37,8 @@ public record JobLoop(Set<String> sweeps, Instant openUntil) {
                 .toList();
         List<List<JobPart>> loops = new ArrayList<>();
         for (JobPart job : sorted) {
-            if (loops.isEmpty() || !follows(job.record(), loops.getLast().getLast().record(), GAP)) {
+            if (loops.isEmpty()
+                    || !follows(job.record(), loops.getLast().getLast().record(), GAP)) {
                 loops.add(new ArrayList<>());
             }
             loops.getLast().add(job);

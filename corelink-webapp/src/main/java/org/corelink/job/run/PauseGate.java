@@ -45,7 +45,9 @@ final class PauseGate {
         @Override
         public Object key() {
             // A loop can have thousands of sweeps with the same pauses.
-            return new Key(search, gate.of(search.user(), sweep).stream().map(GpuPause::gpu).toList());
+            return new Key(
+                    search,
+                    gate.of(search.user(), sweep).stream().map(GpuPause::gpu).toList());
         }
 
         @Override

@@ -52,7 +52,9 @@ final class QueueConnections {
     /** Passes the reason of a queued job on to its command, if it has one. */
     void onListed(JournalEntry entry) {
         WaitReason reason = entry.job().findings().waiting();
-        RunConnection run = entry.checkpoint() == null ? null : commands.get(entry.checkpoint().command());
+        RunConnection run = entry.checkpoint() == null
+                ? null
+                : commands.get(entry.checkpoint().command());
         if (run != null && reason != null) {
             run.setWaitReason(reason);
         }

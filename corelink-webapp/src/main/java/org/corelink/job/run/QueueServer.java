@@ -153,7 +153,8 @@ public final class QueueServer implements AutoCloseable {
         // Any process can have such variables, but no job has had a higher number.
         live.keySet().removeIf(number -> number > recorder.numbers().last());
         Set<Long> unstarted = recorder.records().select(JobRecord::isQueued).stream()
-                .filter(job -> job.command() != null && isUnstarted(job.command().file()))
+                .filter(job ->
+                        job.command() != null && isUnstarted(job.command().file()))
                 .map(JobRecord::number)
                 .collect(Collectors.toSet());
         var _ = thread.call(call -> new QueueEvent.Restored(call, live, unstarted));

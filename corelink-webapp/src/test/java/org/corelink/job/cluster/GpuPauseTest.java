@@ -230,7 +230,8 @@ class GpuPauseTest {
         """)
     void loopOfSeveralSweepsIsPausedButNotTriesByHand(String name, String sweeps, String seconds, boolean isPaused) {
         add("anna", "ws1", 0, 96, RUNNING, 0);
-        IntStream.range(0, sweeps.length() - 1).forEach(turn -> add("anna", "ws1", 3, 100 + 4 * turn, 103 + 4 * turn, 1));
+        IntStream.range(0, sweeps.length() - 1)
+                .forEach(turn -> add("anna", "ws1", 3, 100 + 4 * turn, 103 + 4 * turn, 1));
         submitAs(sweeps, seconds);
 
         assertThat(paused(200)).as(name).isEqualTo(isPaused ? List.of("ws1:3") : List.of());

@@ -217,8 +217,8 @@ final class QueueSimulation {
     private boolean isOpenTo(String user, Gpu gpu) {
         return gpu.index() != lostGpu
                 && reserved.stream()
-                        .allMatch(each ->
-                                each.user().equals(user) || !each.gpus().contains(gpu.index()));
+                        .allMatch(
+                                each -> each.user().equals(user) || !each.gpus().contains(gpu.index()));
     }
 
     private void act() {
@@ -373,7 +373,8 @@ final class QueueSimulation {
                 .forEach(known -> {
                     Presence presence = presence(known.client());
                     // A command connects by submitting its job again.
-                    boolean isNoticed = presence == Presence.GONE || !known.client().isCommand();
+                    boolean isNoticed =
+                            presence == Presence.GONE || !known.client().isCommand();
                     if (isNoticed && presence != known.presence()) {
                         apply(new QueueEvent.Contact(known.client(), presence, ""));
                     }
@@ -413,9 +414,8 @@ final class QueueSimulation {
     private void submit(@Nullable Job original) {
         String user = !hasFaults ? NEWCOMER : original == null ? pick(USERS).orElseThrow() : original.request.user();
         long uid = hasFaults ? USERS.indexOf(user) : USERS.size();
-        QueueClient client = original == null && random.nextInt(4) == 0
-                ? QueueClient.command(host.spawn(uid))
-                : runner(user, uid);
+        QueueClient client =
+                original == null && random.nextInt(4) == 0 ? QueueClient.command(host.spawn(uid)) : runner(user, uid);
         Job job = new Job(
                 new GpuRequest(
                         client,
@@ -484,7 +484,9 @@ final class QueueSimulation {
         apply(new QueueEvent.Submit(
                 lastCall,
                 request,
-                isCommand ? labels : labels.with(new JobLabels.Stored("", runner == null, old == 0 ? "" : "ws1/" + old, "", "")),
+                isCommand
+                        ? labels
+                        : labels.with(new JobLabels.Stored("", runner == null, old == 0 ? "" : "ws1/" + old, "", "")),
                 new JobCommand("python", job.directory, "").withFile(job.file()),
                 isCommand ? null : new StoredRequest(request.client().uid(), runner, "", null, "", "", "", old),
                 waits,

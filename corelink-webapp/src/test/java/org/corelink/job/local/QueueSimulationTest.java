@@ -22,7 +22,15 @@ class QueueSimulationTest {
         assertThat(trace())
                 .isEqualTo(trace())
                 .contains(
-                        "NOT_STORED", "CONFLICT", "MIG-1", "misses its response", "the power is cut", "verdict=LATER", "its runner was killed", "presence=DISCONNECTED", "stays lost");
+                        "NOT_STORED",
+                        "CONFLICT",
+                        "MIG-1",
+                        "misses its response",
+                        "the power is cut",
+                        "verdict=LATER",
+                        "its runner was killed",
+                        "presence=DISCONNECTED",
+                        "stays lost");
     }
 
     private static String trace() {

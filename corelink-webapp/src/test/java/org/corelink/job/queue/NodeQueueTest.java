@@ -333,7 +333,8 @@ class NodeQueueTest {
     void jobThatArrivesJustAfterItsRunnersDeathIsLostToo() {
         QueueClient runner = QueueClient.runner(1_000, process(900));
         for (int count = 0; count < 2; count++) {
-            long job = queue.add(new GpuRequest(runner, "anna", "train.py", 1, _ -> false, null, uptime, null), "/", null);
+            long job =
+                    queue.add(new GpuRequest(runner, "anna", "train.py", 1, _ -> false, null, uptime, null), "/", null);
             // The server only reports a change.
             if (queue.snapshot().clients().get(runner).presence() != Presence.GONE) {
                 queue.on(new QueueEvent.Contact(runner, Presence.GONE, ""));
