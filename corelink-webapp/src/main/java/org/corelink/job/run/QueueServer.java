@@ -2,6 +2,7 @@ package org.corelink.job.run;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -11,8 +12,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.access.AuditLog.AuditEvent;
 import org.corelink.cluster.ClusterView;
@@ -49,6 +52,7 @@ import org.corelink.node.syscall.ProcessEnd;
 import org.corelink.shared.Impure;
 import org.corelink.shared.PrivateFile;
 import org.corelink.shared.files.BlockingThreads;
+import org.corelink.shared.files.TimedReads;
 import org.corelink.ui.terminal.CommandException;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +71,7 @@ public final class QueueServer implements AutoCloseable {
     final PauseGate pauses = new PauseGate();
 
     private final ExecutorService workers = BlockingThreads.onDemand("run-worker");
+    private final ExecutorService writer = BlockingThreads.upTo(1, "run-journal");
     private final HostPrograms programs = new HostPrograms(Path.of("/"));
     private final NodeQueue queue;
     private final QueueConnections connections;
@@ -99,7 +104,7 @@ public final class QueueServer implements AutoCloseable {
         runners = new Runners(unit);
         output = new JobOutput(runners, recorder);
         queue = new NodeQueue(order, recorder.boot(), recorder.numbers(), recorder.records()::find);
-        thread = new QueueThread(queue, recorder, new Effects());
+        thread = new QueueThread(queue, recorder, new Effects(), QueueClock::now, new LinkedBlockingQueue<>(), writer);
         messages = new RunMessages(book, node.view, () -> isOpen(QueueClock.now()));
         connections = new QueueConnections(thread, runners, messages);
         leaseFile = new LeaseFile(node.data, recorder.boot());
@@ -147,13 +152,31 @@ public final class QueueServer implements AutoCloseable {
                 messages.self().name(), messages.self().state().gpus(), RunQuestion::user);
         // Any process can have such variables, but no job has had a higher number.
         live.keySet().removeIf(number -> number > recorder.numbers().last());
-        var _ = thread.call(call -> new QueueEvent.Restored(call, live));
+        Set<Long> unstarted = recorder.records().select(JobRecord::isQueued).stream()
+                .filter(job ->
+                        job.command() != null && isUnstarted(job.command().file()))
+                .map(JobRecord::number)
+                .collect(Collectors.toSet());
+        var _ = thread.call(call -> new QueueEvent.Restored(call, live, unstarted));
         if (!recorder.write()) {
             throw new IOException("The job records can't be written");
         }
         Files.deleteIfExists(restored);
         PrivateFile.sync(node.data);
         isRestoring = false;
+    }
+
+    /** Whether a job file is there without its runner's mark. False if the server can't tell, as in a home on NFS. */
+    static boolean isUnstarted(String jobFile) {
+        try {
+            Path file = Path.of(jobFile);
+            return file.getParent() != null
+                    && TimedReads.call(
+                            file.getParent(),
+                            () -> Files.notExists(Path.of(jobFile + ".started")) && Files.exists(file));
+        } catch (IOException | InvalidPathException e) {
+            return false;
+        }
     }
 
     /** Gives out no GPU in this time. Commands of earlier releases that were queued return first, so that they keep their places. */
@@ -268,6 +291,7 @@ public final class QueueServer implements AutoCloseable {
     @Override
     public void close() {
         thread.close(connections::close);
+        writer.shutdown();
         workers.shutdownNow();
         if (!snapshot().leases().isEmpty() || !leaseFile.load().isEmpty()) {
             var _ = leaseFile.store(snapshot().leases());
@@ -307,6 +331,7 @@ public final class QueueServer implements AutoCloseable {
             switch (effect) {
                 case QueueEffect.Publish(JournalEntry entry) -> {
                     recorder.publish(entry);
+                    connections.onListed(entry);
                     isUnpublished = true;
                 }
                 case QueueEffect.Offer offer
