@@ -119,7 +119,7 @@ require_programs() {
         command -v "$tool" >/dev/null || end 3 "$tool is missing. Install it, then run this again."
     done
     command -v curl >/dev/null || command -v wget >/dev/null \
-        || end 3 "Neither curl nor wget is installed. Install one, for example: sudo apt-get install curl"
+        || end 3 "Neither curl nor wget is installed. Install one, for example: sudo env NEEDRESTART_SUSPEND=1 apt-get install curl"
 }
 
 require_places() {

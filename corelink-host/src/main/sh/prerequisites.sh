@@ -10,6 +10,8 @@ readonly JDK_VERSION=25
 readonly JDK_PACKAGE=openjdk-$JDK_VERSION-jdk-headless
 readonly JDK_ADVICE="You can also install a JDK $JDK_VERSION yourself \
 (for example https://adoptium.net/temurin/releases/?version=$JDK_VERSION) and run: JAVA_HOME=<its directory> $0"
+# Otherwise, needrestart follows apt-get, and can restart every service whose files were ever updated.
+readonly NO_RESTARTS=NEEDRESTART_SUSPEND=1
 
 # Services and jobs of cron may run without HOME.
 HOME=${HOME:-$(getent passwd "$EUID" | cut -d: -f6)}
@@ -115,7 +117,7 @@ apt() {
     local log=$1
     shift
     # In English, for is_network_failure.
-    as_root env LC_ALL=C.UTF-8 DEBIAN_FRONTEND=noninteractive NEEDRESTART_MODE=a apt-get -y -q \
+    as_root env LC_ALL=C.UTF-8 DEBIAN_FRONTEND=noninteractive "$NO_RESTARTS" apt-get -y -q \
         -o DPkg::Lock::Timeout=120 -o Acquire::Retries=1 -o Acquire::http::Timeout=20 "$@" >>"$log" 2>&1
 }
 
@@ -130,7 +132,7 @@ install_packages() {
     shift
     command -v apt-get >/dev/null || end "$PREREQUISITE_MISSING" \
         "$reason is missing, and this system has no apt-get. Install it with the package manager of this system: $*"
-    can_install "$@" || end "$PREREQUISITE_MISSING" "$reason is missing, and $NOT_INSTALLABLE. As root: apt-get install $*"
+    can_install "$@" || end "$PREREQUISITE_MISSING" "$reason is missing, and $NOT_INSTALLABLE. As root: $NO_RESTARTS apt-get install $*"
     say "$reason is missing: installing $*"
     log=$(mktemp)
     callers_trap=$(trap -p EXIT)
@@ -143,15 +145,15 @@ install_packages() {
     for package in "$@"; do
         is_offered "$package" || not_installable "$reason" "$package" "$log"
     done
-    apt "$log" install --no-install-recommends "$@" \
-        || { apt "$log" update && apt "$log" install --no-install-recommends "$@"; } \
+    apt "$log" install --no-install-recommends --no-remove "$@" \
+        || { apt "$log" update && apt "$log" install --no-install-recommends --no-remove "$@"; } \
         || not_installable "$reason" "$*" "$log"
     rm -f "$log"
     eval "${callers_trap:-trap - EXIT}"
 }
 
 not_installable() {
-    local reason=$1 packages=$2 log=$3 advice="Then run: apt-get install $2"
+    local reason=$1 packages=$2 log=$3 advice="Then run: $NO_RESTARTS apt-get install $2"
     [[ $packages == *jdk* ]] && advice=$JDK_ADVICE
     if is_network_failure "$log"; then
         end "$PREREQUISITE_MISSING" "$reason is missing, and it cannot be installed because the package server cannot" \
@@ -181,20 +183,34 @@ prefer_portable_jdk() {
     say "Using $JDK instead."
 }
 
-# Sets MVN.
+# Sets MVN to a Maven that starts on our JDK.
 need_maven() {
     local downloaded
-    command -v mvn >/dev/null && return
     downloaded=$(download_cache)/maven-$MAVEN_VERSION/bin/mvn
-    if [[ ! -x $downloaded ]]; then
+    if ! command -v mvn >/dev/null && [[ ! -x $downloaded ]]; then
         if command -v apt-get >/dev/null && can_install maven; then
             install_packages Maven maven
-            return
+        else
+            say "Maven is missing, and ${NOT_INSTALLABLE:-this system has no apt-get}"
         fi
-        say "Maven is missing, and ${NOT_INSTALLABLE:-this system has no apt-get}"
+    fi
+    command -v mvn >/dev/null && maven_starts && return
+    if [[ ! -x $downloaded ]]; then
+        ! command -v mvn >/dev/null || say "$(command -v mvn) doesn't start on JDK $JDK_VERSION"
         download download_maven
     fi
     MVN=$downloaded
+}
+
+# Ubuntu 20.04's Maven doesn't start on Java 16 or later. Its version doesn't tell, so this builds an empty project.
+maven_starts() {
+    local folder status=0
+    folder=$(as_owner "$ROOT" mktemp -d) || return 0
+    as_owner "$folder" tee "$folder/pom.xml" >/dev/null \
+        <<<'<project><modelVersion>4.0.0</modelVersion><groupId>a</groupId><artifactId>a</artifactId><version>1</version></project>'
+    MAVEN_ARGS='' maven "$folder" --offline validate &>/dev/null || status=$?
+    as_owner "$folder" rm -r "$folder"
+    return "$status"
 }
 
 # need_modules ARCHITECTURE: sets JMODS to the modules of a JDK for another architecture, from which jlink makes a runtime.

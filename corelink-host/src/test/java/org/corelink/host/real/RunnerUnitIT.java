@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.RealHost.await;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.corelink.host.release.DocumentedCommands;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -199,5 +201,43 @@ class RunnerUnitIT {
             host.run("systemctl unmask corelink-runner@$(id -u ben).service; loginctl disable-linger ben");
             host.restartCoreLink();
         }
+    }
+
+    /** needrestart is set to restart without asking, as on Ubuntu 24.04. A colleague's service runs a program that was updated. */
+    @Test
+    void installingAPackageRestartsNobodysService() throws IOException {
+        host.install("needrestart");
+        host.write("/etc/needrestart/conf.d/ubuntu.conf", "$nrconf{restart} = 'a'; $nrconf{sendnotify} = 0;\n");
+        for (String script : List.of("prerequisites.sh", "glibc.sh", "download.sh", "temurin.sh")) {
+            host.write(
+                    "/root/" + script,
+                    Files.readString(BootedHost.SOURCES.resolve("corelink-host/src/main/sh/" + script)));
+        }
+        host.run("""
+            mkdir -p tool/DEBIAN /srv/repo
+            printf 'Package: tool\\nVersion: 1\\nArchitecture: all\\nMaintainer: anna\\nDescription: tool\\n' >tool/DEBIAN/control
+            dpkg-deb --build tool /srv/repo/tool.deb
+            cd /srv/repo
+            printf '%s\\n' "$(dpkg-deb --field tool.deb)" 'Filename: ./tool.deb' "Size: $(stat -c %s tool.deb)" >Packages
+            echo "SHA256: $(sha256sum <tool.deb | cut -c 1-64)" >>Packages
+            rm -rf /etc/apt/sources.list.d/*
+            echo 'deb [trusted=yes] file:/srv/repo ./' >/etc/apt/sources.list
+            cp /bin/sleep /usr/bin/hub
+            printf '[Service]\\nExecStart=/usr/bin/hub 1d\\nType=exec\\n' >/etc/systemd/system/hub.service
+            systemctl start hub
+            cp --remove-destination /bin/sleep /usr/bin/hub
+            """);
+        String pid = "systemctl show --value --property MainPID hub";
+        String before = host.run(pid);
+
+        host.run("source ./prerequisites.sh; install_packages Tool tool; dpkg --status tool");
+        String documented =
+                DocumentedCommands.under("install.md", "## Debian package").getFirst();
+        host.run(documented.replaceFirst("\\S+$", "--yes --reinstall tool"));
+        assertThat(host.run(pid)).isEqualTo(before);
+
+        host.run("apt-get install --yes --reinstall tool; rm /etc/needrestart/conf.d/ubuntu.conf");
+        assertThat(host.run(pid)).as("after a plain apt-get").isNotEqualTo(before);
+        host.restartCoreLink();
     }
 }

@@ -35,7 +35,7 @@ final class SlurmGuide {
                 .orElseThrow();
         for (String command : commands("Install Slurm")) {
             assertThat(cached.split(" +", -1))
-                    .contains(command.replace("sudo apt install ", "").split(" ", -1));
+                    .contains(command.replaceFirst(".* apt install ", "").split(" ", -1));
         }
         for (RealHost host : hosts) {
             host.install("slurm");

@@ -18,6 +18,7 @@ class FreshHostIT {
 
     /** Builds an application that prints its arguments, or reports one test. */
     private static final String MAVEN = """
+        case "$*" in *' validate') exit ;; esac
         echo "$JAVA_HOME: $*" >>/tmp/maven
         chmod a+w /tmp/maven 2>/dev/null
         image=/home/anna/corelink/corelink-host/target/corelink

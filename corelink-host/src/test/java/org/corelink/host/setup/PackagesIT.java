@@ -12,6 +12,8 @@ import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code prerequisites.sh} asks apt for, with stand-ins for apt. Needs root. */
 @NeedsRoot
@@ -64,7 +66,9 @@ class PackagesIT {
                         "\ntemurin\n0");
         assertThat(asUser("need_command maven no-such-program; echo installed"))
                 .containsOnlyOnce("sudoers")
-                .contains("no-such-program is missing, and sudo does not let", "As root: apt-get install maven")
+                .contains(
+                        "no-such-program is missing, and sudo does not let",
+                        "As root: NEEDRESTART_SUSPEND=1 apt-get install maven")
                 .endsWith("\n3");
     }
 
@@ -73,6 +77,23 @@ class PackagesIT {
         program("sudo", "echo sudo was asked");
         assertThat(asUser("need_command bash bash; need_pam; find_jdk() { true; }; need_jdk"))
                 .isEqualTo("\n0");
+    }
+
+    /** That of Ubuntu 20.04 only fails once it has a project to build. */
+    @ParameterizedTest
+    @CsvSource({"true, 0, mvn", "true, 1, downloaded", "false, 0, mvn", "false, 1, downloaded"})
+    void mavenIsOnlyDownloadedIfThatOfTheSystemDoesNotStart(boolean isInstalled, int exitCode, String chosen)
+            throws Exception {
+        program("packaged", "case \"$*\" in *pom.xml*) exit " + exitCode + " ;; esac");
+        program("apt-cache", "echo Package: $2");
+        program("apt-get", "mv \"$HOME/packaged\" \"$HOME/mvn\"");
+        String hideOtherMaven =
+                "command() { if [[ $2 == mvn ]]; then ls \"$HOME/mvn\" 2>/dev/null; else builtin command \"$@\"; fi;"
+                        + " }; ";
+        String output = bash((isInstalled ? "apt-get; " : "") + hideOtherMaven
+                + "JDK=jdk; download() { echo \"$1\"; }; need_maven; echo \"using ${MVN/*maven-3*/downloaded}\"");
+        assertThat(output).endsWith("using " + chosen + "\n0");
+        assertThat(output.contains("doesn't start on JDK 25\ndownload_maven")).isEqualTo(exitCode != 0);
     }
 
     private String asUser(String script) throws Exception {

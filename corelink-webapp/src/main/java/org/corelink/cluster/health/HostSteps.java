@@ -31,7 +31,7 @@ final class HostSteps {
             HostTrait.CHRONY, HostTrait.CHRONYD, HostTrait.NTPSEC, HostTrait.NTPD, HostTrait.NTP, HostTrait.TIMESYNCD);
 
     private static final Map<HostTrait, String> INSTALL = Map.of(
-            HostTrait.APT, "sudo apt-get install -y ",
+            HostTrait.APT, "sudo env NEEDRESTART_SUSPEND=1 apt-get install -y ",
             HostTrait.DNF, "sudo dnf install -y ",
             HostTrait.ZYPPER, "sudo zypper install -y ");
 

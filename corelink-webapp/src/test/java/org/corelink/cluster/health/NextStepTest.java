@@ -53,7 +53,7 @@ class NextStepTest {
     private static final Pattern INSTALLED = Pattern.compile("install -y ([a-z]+)");
 
     /** A program after sudo, or at the beginning of a part of the line. */
-    private static final Pattern PROGRAM = Pattern.compile("(?:^|[|&;] )(?:sudo )?(?!sudo )([a-z./-]+)");
+    private static final Pattern PROGRAM = Pattern.compile("(?:^|[|&;] )(?:sudo )?(?:env \\S+ )?(?!sudo )([a-z./-]+)");
 
     private static final Pattern UNIT = Pattern.compile("systemctl (?:enable|restart)(?: --now)? ([a-z-]+)");
     private static final Pattern LOG = Pattern.compile("/var/log/([a-z]+)");
