@@ -17,6 +17,8 @@ import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.machine.ClusterFindings;
 import org.corelink.host.machine.ClusterFindings.ClusterSettings;
+import org.corelink.host.machine.ContainerState.Origin;
+import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.machine.Finding;
 import org.corelink.host.machine.Finding.Severity;
 import org.corelink.host.machine.HostFacts;
@@ -49,7 +51,7 @@ import picocli.CommandLine.Parameters;
 @picocli.CommandLine.Command(
         description =
                 "Covers the GPU driver, ports, the firewall, multicast and the clock. It also covers Docker if that is"
-                        + " installed and CoreLink isn't running without it, or with --no-gpu or --any-os.",
+                        + " installed and this node uses neither the service nor serve, or with --no-gpu or --any-os.",
         footer = {"sudo corelink check --fix", "corelink check ws2"})
 final class CheckCommand extends HostCommand {
     /** Enough to install a package. */
@@ -181,18 +183,48 @@ final class CheckCommand extends HostCommand {
         HostFacts facts = context.host().facts(requirements, context.runner());
         boolean isRunning = heard.senders().stream().anyMatch(Sender::isOwn);
         HostFacts known = isRunning ? facts.withNode() : facts;
-        boolean isForContainer = isFlagForm
-                || container.noGpu
-                || container.anyOs
-                || (StatusCommand.isDockerInstalled(context) && !StatusCommand.isRunningOnHost(context));
+        boolean isContainerAsked = isFlagForm || container.noGpu || container.anyOs;
         List<Finding> findings = new ArrayList<>(
-                isForContainer
+                isContainerAsked
                         ? Prerequisites.forContainer(known, requirements)
-                        : Prerequisites.forHost(known, requirements));
+                        : forInstallation(context, known, requirements));
         findings.add(results);
         slurm(context).ifPresent(findings::add);
         findings.addAll(cluster);
         return findings;
+    }
+
+    /** Checks for the server that runs without Docker, else for the container, else for the service, else for what Docker allows. */
+    private static List<Finding> forInstallation(CommandContext context, HostFacts facts, Requirements requirements)
+            throws InterruptedException {
+        List<Finding> forHost = Prerequisites.forHost(facts, requirements);
+        if (StatusCommand.isRunningOnHost(context)) {
+            return forHost;
+        }
+        boolean isServiceInUse = DataFolder.isServiceInUse(context.host());
+        if (hasContainer(context, isServiceInUse)) {
+            return Prerequisites.forContainer(facts, requirements);
+        }
+        // A server can run without responding to this user.
+        Optional<Finding> outage =
+                StatusCommand.isRunningHere(context) ? Optional.empty() : ServiceAdvice.outage(context);
+        if (outage.isPresent() || isServiceInUse || !StatusCommand.isDockerInstalled(context)) {
+            return Stream.concat(outage.stream(), forHost.stream()).toList();
+        }
+        return Prerequisites.forContainer(facts, requirements);
+    }
+
+    /** A stopped container doesn't count on a node that has switched to the service. */
+    private static boolean hasContainer(CommandContext context, boolean isServiceInUse) throws InterruptedException {
+        try {
+            return context.docker()
+                    .state()
+                    .filter(state -> state.origin() != Origin.OTHER && (state.running() || !isServiceInUse))
+                    .isPresent();
+        } catch (DockerException e) {
+            // Docker is missing, stopped or not for this user.
+            return false;
+        }
     }
 
     /** Empty unless Slurm runs jobs on this node. */

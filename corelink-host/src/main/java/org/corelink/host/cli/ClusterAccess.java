@@ -295,8 +295,9 @@ final class ClusterAccess {
     /** CoreLink's container, as the host sees it; empty if it does not run. */
     private Optional<ContainerState> container() throws InterruptedException {
         try {
-            Optional<ContainerState> container =
-                    docker.state().filter(state -> state.running() && state.origin() != Origin.OTHER);
+            Optional<ContainerState> container = docker.state()
+                    .filter(state -> state.running()
+                            && List.of(Origin.START, Origin.IMAGE).contains(state.origin()));
             isContainerRunning = container.isPresent();
             return container;
         } catch (DockerException e) {

@@ -2,6 +2,7 @@ package org.corelink.host.cli;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import org.corelink.host.machine.ContainerState;
 import org.corelink.host.machine.Docker;
@@ -12,8 +13,7 @@ import org.corelink.host.terminal.Terminal;
 final class ConsoleWait {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    /** Two minutes of pauses. */
-    private static final int ATTEMPTS = 240;
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     private final Terminal terminal;
     private final Host host;
@@ -28,9 +28,11 @@ final class ConsoleWait {
     /** Whether the console answers. If the container has ended, or isn't kept after a timeout, prints its log. */
     boolean isServed(int port, Path caCertificate, boolean isKept) throws DockerException, InterruptedException {
         terminal.printProgress("Waiting for CoreLink to start...");
-        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+        // Not a number of attempts, because each takes seconds if the server hangs.
+        Instant deadline = host.clock().instant().plus(TIMEOUT);
+        while (host.clock().instant().isBefore(deadline)) {
             Optional<ContainerState> state = docker.state();
-            if (state.isEmpty() || !state.get().running() || state.get().restarts() > 0) {
+            if (state.isEmpty() || state.get().hasFailed()) {
                 terminal.printError(state.map(ended -> "The container exited with code " + ended.exitCode() + ".")
                                 .orElse("The container no longer exists.")
                         + " Its log:");

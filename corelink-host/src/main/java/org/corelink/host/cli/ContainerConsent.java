@@ -47,6 +47,7 @@ record ContainerConsent(CommandContext context) {
                         "Remove the container and start that node instead? The volume is kept.",
                         "To upgrade it, load the new image and recreate the container. To replace it, first run: "
                                 + remove);
+            case LEGACY -> true;
             case OTHER ->
                 ask(
                         describe(container),

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.MulticastCheck;
 import org.corelink.host.certificates.CertificateStore;
@@ -30,6 +31,9 @@ public interface Host {
 
     /** Whether this is an NVIDIA Jetson. */
     boolean isJetson();
+
+    /** The major number of the device files of NVIDIA's driver; empty if there are none. */
+    OptionalInt nvidiaMajor();
 
     /** The settings file for all users of this host. */
     Path systemConfig();

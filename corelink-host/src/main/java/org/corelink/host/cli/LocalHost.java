@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.corelink.auth.pam.PamCommand.ClassPathEntry;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.MulticastCheck;
@@ -50,6 +51,16 @@ public final class LocalHost extends HostProbe implements Host {
         return Files.exists(Path.of("/etc/nv_tegra_release"))
                 || ProcFiles.read(Path.of("/sys/devices/soc0/family"))
                         .regionMatches(true, 0, "tegra", 0, "tegra".length());
+    }
+
+    @Override
+    public OptionalInt nvidiaMajor() {
+        try {
+            long device = (Long) Files.getAttribute(Path.of("/dev/nvidiactl"), "unix:rdev");
+            return device == 0 ? OptionalInt.empty() : OptionalInt.of((int) (device >> 8) & 0xfff);
+        } catch (IOException e) {
+            return OptionalInt.empty();
+        }
     }
 
     @Override

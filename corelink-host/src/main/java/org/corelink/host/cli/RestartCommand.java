@@ -12,6 +12,7 @@ import org.corelink.host.enrolment.JoinException;
 import org.corelink.host.machine.ContainerSettings;
 import org.corelink.host.machine.ContainerState;
 import org.corelink.host.machine.ContainerState.Origin;
+import org.corelink.host.machine.ContainerSwap;
 import org.corelink.host.machine.Docker;
 import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.terminal.Terminal;
@@ -43,6 +44,7 @@ final class RestartCommand extends StartCommand {
         if (context.refusesInContainer("restart")) {
             return ExitCode.FAILED;
         }
+        ContainerSwap.recover(context.docker(), context.terminal()::printError);
         Optional<ContainerState> found = context.docker().state();
         if (found.isEmpty()) {
             return context.notRunning();
@@ -148,9 +150,12 @@ final class RestartCommand extends StartCommand {
         Docker docker = context.docker();
         Terminal terminal = context.terminal();
         terminal.printError("The container keeps its build and settings, because "
-                + (state.origin() == Origin.START
-                        ? "you can't write to its data directory. To change them, run this command as its owner."
-                        : "it isn't from 'corelink start'. To change them, create it again."));
+                + switch (state.origin()) {
+                    case START ->
+                        "you can't write to its data directory. To change them, run this command as its owner.";
+                    case LEGACY -> "it's from CoreLink 0.01.9 or earlier. To upgrade it, run: corelink start";
+                    case IMAGE, OTHER -> "it isn't from 'corelink start'. To change them, create it again.";
+                });
         if (hasChanges()) {
             return ExitCode.USAGE;
         }

@@ -120,6 +120,7 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
         }
         // Before the question and the build, which takes minutes.
         CertificateStore store = context.announcedStore();
+        ContainerSwap.recover(docker, terminal::printError);
         Optional<ContainerState> replaced = docker.state();
         if (replaced.isPresent() && !yes && !new ContainerConsent(context).allowsReplacing(replaced.get())) {
             return ExitCode.FAILED;
@@ -135,9 +136,25 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
         NodeCertificate certificate = provideCertificate(context, store, names);
         console.certificate().copy(store, names);
         requireKeys(console.settings().gossip().mode(), store.groupKeys(names));
-        Path data = dataFolder(context, store, names, build.get().image(), replaced);
+        Path data = store.dataFolder(names);
+        ContainerSpec wanted = spec(context, build.get().image(), names, certificate, data);
+        if (replaced.filter(ContainerState::running).isPresent()) {
+            // If NVIDIA's toolkit is broken, the previous container couldn't start again either.
+            docker.requireGpus(wanted);
+        }
+        OldVolume volume = new OldVolume(docker);
+        boolean isVolumeDue = volume.isDue(wanted.image(), data);
         try (ContainerSwap swap = new ContainerSwap(docker, terminal::printError)) {
-            swap.start(spec(context, build.get().image(), names, certificate, data), replaced, proxies);
+            if (replaced.isPresent()) {
+                swap.park(replaced.get());
+            }
+            // Only now, because the previous container writes to the volume until it stops.
+            if (isVolumeDue) {
+                volume.adopt(wanted.image(), data).forEach(terminal::print);
+                // Sets the owner of the copied files.
+                store.dataFolder(names);
+            }
+            swap.start(wanted, proxies);
             if (!new ConsoleWait(terminal, host, docker)
                     .isServed(container.port, certificate.ca().file(), replaced.isEmpty())) {
                 return ExitCode.FAILED;
@@ -230,37 +247,6 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
         return true;
     }
 
-    /** The data folder, with the files from the volume of an earlier release. */
-    private static Path dataFolder(
-            CommandContext context,
-            CertificateStore store,
-            HostNames names,
-            String image,
-            Optional<ContainerState> replaced)
-            throws IOException, StoreException, DockerException, InterruptedException {
-        Docker docker = context.docker();
-        Path data = store.dataFolder(names);
-        OldVolume volume = new OldVolume(docker);
-        if (!volume.isDue(data)) {
-            return data;
-        }
-        boolean wasRunning = replaced.filter(ContainerState::running).isPresent();
-        if (wasRunning) {
-            // The container writes to the volume until it ends.
-            docker.stop();
-        }
-        try {
-            volume.adopt(image, data).forEach(context.terminal()::print);
-            // Sets the owner of the copied files.
-            return store.dataFolder(names);
-        } catch (DockerException | IOException | StoreException e) {
-            if (wasRunning) {
-                docker.restart();
-            }
-            throw e;
-        }
-    }
-
     /** A joined node that can't reach its CA keeps its present keys and certificate, unless a new one was requested. */
     private NodeCertificate provideCertificate(CommandContext context, CertificateStore store, HostNames names)
             throws StoreException, JoinException {
@@ -325,6 +311,7 @@ sealed class StartCommand extends HostCommand permits RestartCommand {
                 names.name(),
                 container.port,
                 gpus(context),
+                context.host().nvidiaMajor(),
                 console.settings(),
                 Launch.cloneCommand());
     }

@@ -244,22 +244,10 @@ final class StatusCommand extends HostCommand {
                     ? reply.error()
                     : "CoreLink isn't responding to local commands. If you've just upgraded it, restart it.";
         }
-        List<String> service = context.runner()
-                .run(Command.of("systemctl", "show", "corelink.service", "--property=LoadState,ActiveState"))
-                .text()
-                .lines()
-                .toList();
-        if (!service.contains("LoadState=loaded")) {
-            return "CoreLink isn't running on this node. To start it: "
-                    + context.host().command() + " serve";
-        }
-        if (service.contains("ActiveState=inactive")) {
-            return "The CoreLink service is stopped. To start it: sudo systemctl start corelink";
-        }
-        return (service.contains("ActiveState=failed")
-                        ? "The CoreLink service has failed."
-                        : "The CoreLink service is starting, or keeps restarting.")
-                + " To see its log: sudo journalctl -u corelink";
+        return ServiceAdvice.outage(context)
+                .map(service -> service.text() + " " + service.advice())
+                .orElse("CoreLink isn't running on this node. To start it: "
+                        + context.host().command() + " serve");
     }
 
     private void warnAboutKeys(CommandContext context) {

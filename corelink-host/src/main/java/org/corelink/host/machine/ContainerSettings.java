@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.machine.ImageBuild.ImageLabels;
 import org.corelink.server.config.Variables;
+import org.corelink.shared.JsonObject;
 
 /**
  * What an existing container of {@code corelink start} was created with, in any release.
@@ -23,14 +23,18 @@ public record ContainerSettings(Map<String, String> values) {
 
     static final String SITE_KEY = "org.corelink.private-key";
 
-    static final String FORMAT = "{{range .Config.Env}}{{println .}}{{end}}"
-            + "{{range $key, $value := .Config.Labels}}{{$key}}={{println $value}}{{end}}";
-
-    static ContainerSettings parse(String text) {
-        return new ContainerSettings(text.lines()
-                .map(line -> line.split("=", 2))
-                .filter(parts -> parts.length == 2)
-                .collect(Collectors.toUnmodifiableMap(parts -> parts[0], parts -> parts[1], (_, last) -> last)));
+    /** Reads an element of the output of {@code docker container inspect}. */
+    static ContainerSettings of(JsonObject container) {
+        JsonObject config = container.object("Config");
+        Map<String, String> values = new HashMap<>();
+        for (String variable : config.list("Env", String.class)) {
+            String[] parts = variable.split("=", 2);
+            if (parts.length == 2) {
+                values.put(parts[0], parts[1]);
+            }
+        }
+        config.object("Labels").fields().forEach((name, value) -> values.put(name, value.toString()));
+        return new ContainerSettings(Map.copyOf(values));
     }
 
     public Optional<String> hostName() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.corelink.host.certificates.CertificateStore;
@@ -22,6 +23,7 @@ import org.corelink.server.config.ConsoleSettings;
  * @param hostName name of the node
  * @param port HTTPS port
  * @param gpus whether the container gets the host's GPUs
+ * @param nvidiaMajor major number of the device files of NVIDIA's driver; empty if the host has none
  * @param settings options of the console; its certificate is a copy in {@code certificates}
  */
 public record ContainerSpec(
@@ -32,6 +34,7 @@ public record ContainerSpec(
         String hostName,
         int port,
         GpuAccess gpus,
+        OptionalInt nvidiaMajor,
         ConsoleSettings settings,
         Optional<Path> cloneCommand) {
     public static final String NAME = "corelink";
@@ -86,12 +89,7 @@ public record ContainerSpec(
         List<String> argv = new ArrayList<>(List.of("run", "--detach", "--name", NAME));
         // Multicast, the network links and the time service are only available in the network of the host.
         argv.addAll(List.of("--network", "host"));
-        if (gpus == GpuAccess.NVIDIA_RUNTIME) {
-            argv.addAll(List.of("--runtime", "nvidia"));
-        }
-        if (gpus == GpuAccess.NVIDIA || gpus == GpuAccess.NVIDIA_RUNTIME) {
-            argv.addAll(List.of("--gpus", "all"));
-        }
+        argv.addAll(nvidiaOptions());
         if (gpus != GpuAccess.NONE) {
             // Only processes in the PID namespace of the caller are visible.
             argv.addAll(List.of("--pid", "host"));
@@ -111,6 +109,21 @@ public record ContainerSpec(
                         ContainerSettings.SITE_KEY + "=" + files.privateKey())));
         argv.add(image);
         return List.copyOf(argv);
+    }
+
+    /** Empty unless NVIDIA's toolkit provides the GPUs. */
+    List<String> nvidiaOptions() {
+        List<String> options = new ArrayList<>();
+        if (gpus == GpuAccess.NVIDIA_RUNTIME) {
+            options.addAll(List.of("--runtime", "nvidia"));
+        }
+        if (gpus == GpuAccess.NVIDIA || gpus == GpuAccess.NVIDIA_RUNTIME) {
+            // NVIDIA's hook grants the devices without telling systemd, which revokes them at a daemon-reload.
+            // With --device instead, the container wouldn't start if a file is missing, as after removing a GPU.
+            nvidiaMajor.ifPresent(major -> options.addAll(List.of("--device-cgroup-rule", "c " + major + ":* rw")));
+            options.addAll(List.of("--gpus", "all"));
+        }
+        return options;
     }
 
     private List<String> storage() {

@@ -1,10 +1,11 @@
 package org.corelink.host.machine;
 
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.corelink.host.machine.ImageBuild.ImageLabels;
+import org.corelink.shared.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,8 @@ public record ContainerState(
         START,
         /** {@code docker run} or Compose, from CoreLink's image. It keeps its node in a volume. */
         IMAGE,
+        /** CoreLink 0.01.9, which has nothing that a later release can take over. */
+        LEGACY,
         /** It isn't from CoreLink's image. */
         OTHER
     }
@@ -55,79 +58,79 @@ public record ContainerState(
     public record Identity(
             String id, Origin origin, @Nullable Path certificates) {}
 
-    /** For {@code docker container inspect --format}; a line for each field, and between them lines that start with their name. */
-    static final String FORMAT = String.join(
-            "\n",
-            "{{.State.Running}}",
-            "{{.State.Status}}",
-            "{{if .State.Health}}{{.State.Health.Status}}{{end}}",
-            "{{.State.StartedAt}}",
-            "{{.Image}}",
-            "{{index .Config.Labels \"" + ImageLabels.VERSION + "\"}}",
-            "{{range .Config.Env}}{{println .}}{{end}}",
-            "id {{.Id}}",
-            "pid {{.HostConfig.PidMode}}",
-            "{{range $key, $value := .Config.Labels}}label {{println $key}}{{end}}",
-            "{{range .Mounts}}mount {{.Destination}} {{println .Source}}{{end}}",
-            "arguments{{range .Config.Cmd}} {{.}}{{end}}",
-            "{{if .HostConfig.DeviceRequests}}gpus{{end}}",
-            "{{.State.ExitCode}} {{.RestartCount}}");
-
-    private static final int HEAD = 6;
-    private static final String PORT = "CORELINK_PORT=";
-    private static final String PATH = "CORELINK_PATH=";
-
     private static final Pattern PORT_OPTION = Pattern.compile(" --port[ =]([1-9][0-9]{0,4})(?= |$)");
     private static final Pattern PATH_OPTION = Pattern.compile(" --path[ =](/\\S*)");
 
-    /** Parses output in the format {@link #FORMAT}; empty if it is invalid. */
-    static Optional<ContainerState> parse(String text) {
-        List<String> lines = text.strip().lines().map(String::strip).toList();
-        if (lines.size() <= HEAD || !lines.getLast().matches("\\d+ \\d+")) {
-            return Optional.empty();
+    /** Reads an element of the output of {@code docker container inspect}. Docker leaves out what a container doesn't have. */
+    static ContainerState of(JsonObject container) {
+        JsonObject state = container.object("State");
+        JsonObject hostConfig = container.object("HostConfig");
+        Map<String, String> values = ContainerSettings.of(container).values();
+        Origin origin = origin(container, values);
+        Optional<String> port = Optional.ofNullable(values.get("CORELINK_PORT"));
+        Optional<String> path = Optional.ofNullable(values.get("CORELINK_PATH"));
+        if (origin == Origin.IMAGE) {
+            port = argument(container, PORT_OPTION);
+            path = argument(container, PATH_OPTION);
         }
-        String[] counts = lines.getLast().split(" ", 2);
-        Identity identity = new Identity(
-                setting(lines, "id ", ".+").orElse(""),
-                origin(lines),
-                setting(lines, "mount /certificates ", "/.*").map(Path::of).orElse(null));
-        boolean isImage = identity.origin == Origin.IMAGE;
-        return Optional.of(new ContainerState(
-                Boolean.parseBoolean(lines.get(0)),
-                lines.get(1),
-                orNull(lines.get(2)),
-                lines.get(3),
-                lines.get(4),
-                orNull(lines.get(5)),
-                (isImage ? argument(lines, PORT_OPTION) : setting(lines, PORT, "\\d{1,5}"))
+        // AMD's GPUs only need the PID namespace of the host.
+        boolean hasGpus = !hostConfig.list("DeviceRequests", JsonObject.class).isEmpty()
+                || hostConfig.text("PidMode").orElse("").equals("host");
+        Optional<Path> certificates =
+                mount(container, "/certificates", "Source").map(Path::of);
+        return new ContainerState(
+                state.flag("Running"),
+                state.requiredText("Status"),
+                orNull(state.object("Health").text("Status").orElse("")),
+                state.text("StartedAt").orElse(""),
+                container.text("Image").orElse(""),
+                orNull(values.getOrDefault(ImageLabels.VERSION, "")),
+                port.filter(text -> text.matches("\\d{1,5}"))
                         .map(Integer::valueOf)
                         .orElse(null),
-                (isImage ? argument(lines, PATH_OPTION) : setting(lines, PATH, "/.*")).orElse(""),
-                // AMD's GPUs only need the PID namespace of the host.
-                lines.get(lines.size() - 2).equals("gpus") || lines.contains("pid host"),
-                Integer.parseInt(counts[0]),
-                Integer.parseInt(counts[1]),
-                identity));
+                path.filter(text -> text.startsWith("/")).orElse(""),
+                hasGpus,
+                state.number("ExitCode").orElse(0L).intValue(),
+                container.number("RestartCount").orElse(0L).intValue(),
+                new Identity(container.requiredText("Id"), origin, certificates.orElse(null)));
     }
 
-    /** The image sets {@code CORELINK_WEBAPP}. Every release of {@code --start} sets {@code CORELINK_UID}, and none uses Compose. */
-    private static Origin origin(List<String> lines) {
-        if (setting(lines, "CORELINK_UID=", "\\d+").isPresent()
-                && !lines.contains("label com.docker.compose.project")) {
+    /** The image sets {@code CORELINK_WEBAPP}. After 0.01.9, every release of {@code --start} sets {@code CORELINK_UID}, and none uses Compose. */
+    private static Origin origin(JsonObject container, Map<String, String> values) {
+        boolean isCompose = values.containsKey("com.docker.compose.project");
+        if (values.getOrDefault("CORELINK_UID", "").matches("\\d+") && !isCompose) {
             return Origin.START;
         }
-        return setting(lines, "CORELINK_WEBAPP=", ".+").isPresent() ? Origin.IMAGE : Origin.OTHER;
+        if (!values.getOrDefault("CORELINK_WEBAPP", "").isEmpty()) {
+            return Origin.IMAGE;
+        }
+        boolean hasLegacyImage =
+                container.object("Config").text("Image").orElse("").equals("corelink:latest");
+        boolean hasLegacyVolume = mount(container, "/data", "Name").orElse("").equals(OldVolume.NAME);
+        return hasLegacyImage && hasLegacyVolume && !isCompose ? Origin.LEGACY : Origin.OTHER;
+    }
+
+    /** A field of the mount at this path in the container. */
+    private static Optional<String> mount(JsonObject container, String destination, String field) {
+        return container.list("Mounts", JsonObject.class).stream()
+                .filter(mount -> mount.text("Destination").orElse("").equals(destination))
+                .findFirst()
+                .flatMap(mount -> mount.text(field));
     }
 
     /** The value of an option that follows the name of the image. */
-    private static Optional<String> argument(List<String> lines, Pattern option) {
-        return setting(lines, "arguments", ".*")
-                .flatMap(arguments -> option.matcher(arguments).results().reduce((_, last) -> last))
-                .map(match -> match.group(1));
+    private static Optional<String> argument(JsonObject container, Pattern option) {
+        String arguments = " " + String.join(" ", container.object("Config").list("Cmd", String.class));
+        return option.matcher(arguments).results().reduce((_, last) -> last).map(match -> match.group(1));
     }
 
     public Origin origin() {
         return identity.origin;
+    }
+
+    /** For a container that was just started: whether it didn't start, or has exited since. */
+    public boolean hasFailed() {
+        return !running || restarts > 0;
     }
 
     /** The same container, whose server is at this address. */
@@ -153,14 +156,6 @@ public record ContainerState(
     }
 
     private static @Nullable String orNull(String text) {
-        return text.isEmpty() || text.equals("<no value>") ? null : text;
-    }
-
-    private static Optional<String> setting(List<String> lines, String name, String valid) {
-        return lines.stream()
-                .filter(line -> line.matches(name + valid))
-                .map(line -> line.substring(name.length()))
-                // Docker lists the value of the image first, which the container overrides.
-                .reduce((_, last) -> last);
+        return text.isEmpty() ? null : text;
     }
 }

@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.ImageBuild.ImageLabels;
 import org.corelink.node.exec.Command;
 import org.corelink.node.exec.ProgramResult;
 import org.corelink.node.exec.ProgramRunner;
+import org.corelink.shared.JsonObject;
 
 /**
  * CoreLink's image and container, through the program {@code docker}. Any thread; each call blocks until Docker answers,
@@ -50,13 +52,27 @@ public final class Docker {
      * @throws DockerException if Docker does not answer
      */
     public Optional<ContainerState> state() throws DockerException, InterruptedException {
-        ProgramResult result = run(QUERY_TIME, "container", "inspect", "--format", ContainerState.FORMAT, name());
-        if (result.isSuccess()) {
-            Optional<ContainerState> state = ContainerState.parse(result.text());
-            if (state.isEmpty() || !state.get().running() || state.get().origin() != Origin.IMAGE) {
-                return state;
+        Optional<ContainerState> state = inspect(ContainerState::of);
+        if (state.isEmpty() || !state.get().running() || state.get().origin() != Origin.IMAGE) {
+            return state;
+        }
+        return imageServer().map(state.get()::at).or(() -> state);
+    }
+
+    /** Reads Docker's JSON, because a Go template fails on a field that is missing. Empty if there is no container. */
+    private <T> Optional<T> inspect(Function<JsonObject, T> reader) throws DockerException, InterruptedException {
+        ProgramResult result = run(QUERY_TIME, "container", "inspect", name());
+        if (result.isSuccess() && !result.text().isEmpty()) {
+            try {
+                return JsonObject.read("{\"containers\":" + result.text() + "}")
+                        .list("containers", JsonObject.class)
+                        .stream()
+                        .findFirst()
+                        .map(reader);
+            } catch (IllegalArgumentException e) {
+                throw new DockerException(
+                        "Can't read the output of `" + result.command() + "`: " + e.getMessage() + ". " + CHECK);
             }
-            return imageServer().map(state.get()::at).or(() -> state);
         }
         // The error message depends on the version of Docker. An empty list does not.
         ProgramResult list =
@@ -132,14 +148,53 @@ public final class Docker {
     }
 
     public ContainerSettings settings() throws DockerException, InterruptedException {
-        ProgramResult result = run(QUERY_TIME, "container", "inspect", "--format", ContainerSettings.FORMAT, name());
-        require(result);
-        return ContainerSettings.parse(result.text());
+        return inspect(ContainerSettings::of)
+                .orElseThrow(
+                        () -> new DockerException("The container no longer exists. Create one with 'corelink start'."));
+    }
+
+    /** The short IDs of the containers whose name is this prefix followed by that ID, the newest first. */
+    List<String> idsAfterPrefix(String prefix) throws DockerException, InterruptedException {
+        ProgramResult list = run(
+                QUERY_TIME,
+                "container",
+                "ls",
+                "--all",
+                "--filter",
+                "name=^" + prefix,
+                "--format",
+                "{{.ID}} {{.Names}}");
+        require(list);
+        return list.text()
+                .lines()
+                .map(line -> line.split(" ", 2))
+                .filter(words -> words.length == 2 && words[1].equals(prefix + words[0]))
+                .map(words -> words[0])
+                .toList();
     }
 
     /** Creates and starts the container, with the arguments of a {@link ContainerSpec}. */
     void create(List<String> arguments) throws DockerException, InterruptedException {
         requireStarted(runner.run(new Command(withProgram(arguments), START_TIME)));
+    }
+
+    /**
+     * Checks that Docker can start a container with the NVIDIA GPUs of this spec, if it has any.
+     *
+     * @throws DockerException if it can't
+     */
+    public void requireGpus(ContainerSpec spec) throws DockerException, InterruptedException {
+        if (!spec.nvidiaOptions().isEmpty()) {
+            requireStarted(runScript(spec.image(), spec.nvidiaOptions(), "true"));
+        }
+    }
+
+    /** In a temporary container without a name. */
+    private ProgramResult runScript(String image, List<String> options, String script) throws InterruptedException {
+        List<String> argv = new ArrayList<>(List.of("container", "run", "--rm", "--network=none", "--entrypoint=sh"));
+        argv.addAll(options);
+        argv.addAll(List.of(image, "-c", script));
+        return runner.run(new Command(withProgram(argv), START_TIME));
     }
 
     /** Runs {@code docker container} with these arguments. */
@@ -186,18 +241,26 @@ public final class Docker {
     }
 
     /**
-     * Whether there is a volume with that name.
+     * Whether there is a volume with that name, and it has this folder.
      *
+     * @param image any image with a shell
      * @throws DockerException if Docker does not answer
      */
-    boolean hasVolume(String name) throws DockerException, InterruptedException {
-        ProgramResult list = run(QUERY_TIME, "volume", "ls", "--quiet", "--filter", "name=^" + name + "$");
+    boolean hasVolumeFolder(String volume, String folder, String image) throws DockerException, InterruptedException {
+        ProgramResult list = run(QUERY_TIME, "volume", "ls", "--quiet", "--filter", "name=^" + volume + "$");
         require(list);
-        return !list.text().isEmpty();
+        if (list.text().isEmpty()) {
+            return false;
+        }
+        // The error of "docker cp" for a missing folder depends on the version of Docker.
+        ProgramResult found = runScript(
+                image, List.of("--volume", volume + ":/volume:ro"), "[ ! -d /volume/" + folder + " ] || echo yes");
+        require(found);
+        return found.text().equals("yes");
     }
 
     /**
-     * Copies the files in a folder of a volume. Copies nothing if the volume has no such folder.
+     * Copies the files in a folder of a volume.
      *
      * @param image any image, for a container that is never started
      * @throws DockerException if that fails
@@ -211,7 +274,7 @@ public final class Docker {
         try {
             ProgramResult copied =
                     run(START_TIME, "container", "cp", reader + ":/volume/" + folder + "/.", target.toString());
-            if (!copied.isSuccess() && !copied.failure().contains("Could not find the file")) {
+            if (!copied.isSuccess()) {
                 throw new DockerException(copied, "Free up space in " + target.getParent() + " and try again.");
             }
         } finally {
@@ -278,11 +341,26 @@ public final class Docker {
     public static final class DockerException extends Exception {
         private static final long serialVersionUID = 1L;
 
+        /** A longer command is reduced to its verb, so that it doesn't bury the reason. */
+        private static final int MAX_COMMAND_LENGTH = 100;
+
         private final boolean isLate;
 
         DockerException(ProgramResult failed, String nextStep) {
-            super(failed.failure().replaceFirst("(?<![.?!])$", ".") + " " + nextStep);
+            super(describe(failed).replaceFirst("(?<![.?!])$", ".") + " " + nextStep);
             this.isLate = failed instanceof ProgramResult.TimedOut;
+        }
+
+        private DockerException(String message) {
+            super(message);
+            this.isLate = false;
+        }
+
+        private static String describe(ProgramResult failed) {
+            String command = failed.command().toString();
+            return command.length() <= MAX_COMMAND_LENGTH
+                    ? failed.failure()
+                    : failed.failure().replace(command, command.split(" --", 2)[0]);
         }
 
         /** Whether Docker has not answered in time, so that nothing is known about the container. */

@@ -29,6 +29,13 @@ final class DockerFindings {
                     "The docker command runs Podman, which 'corelink start' doesn't support.",
                     "Install docker.io, or run without a container: corelink serve"));
         }
+        if (docker.isSnap()) {
+            return List.of(Finding.fail(
+                    SUBJECT,
+                    "Docker is installed as a snap, whose confinement keeps CoreLink's container from starting.",
+                    "Install the service with 'corelink setup', or replace the snap with the docker.io package."
+                            + " Removing the snap deletes its containers and volumes."));
+        }
         return List.of(docker.isAnswering() ? version(docker.version().text()) : failure(docker, facts.process()));
     }
 
@@ -54,8 +61,9 @@ final class DockerFindings {
     private static Finding failure(HostFacts.DockerFacts docker, ProcessFacts process) {
         ProgramResult version = docker.version();
         if (version instanceof ProgramResult.NotInstalled) {
-            return Finding.fail(SUBJECT, "Docker isn't installed.", "Install it: sudo apt-get install docker.io")
-                    .fixedBy(List.of(List.of("apt-get", "install", "-y", "docker.io")));
+            return Finding.fail(SUBJECT, "Docker isn't installed.", "Install it: " + Finding.INSTALL + "docker.io")
+                    .fixedBy(List.of(List.of(
+                            "env", "NEEDRESTART_SUSPEND=1", "apt-get", "install", "-y", "--no-remove", "docker.io")));
         }
         if (version instanceof ProgramResult.TimedOut) {
             return Finding.fail(

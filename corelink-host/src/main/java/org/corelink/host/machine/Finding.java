@@ -17,6 +17,9 @@ public record Finding(Severity severity, String subject, String text, String adv
     /** Starts the subject of findings about a port. */
     public static final String PORT = "Port ";
 
+    /** Followed by a package. Without the variable, Ubuntu's needrestart would then restart other people's services. */
+    static final String INSTALL = "sudo env NEEDRESTART_SUSPEND=1 apt-get install ";
+
     /** Whether CoreLink can run with this result. */
     public enum Severity {
         OK,

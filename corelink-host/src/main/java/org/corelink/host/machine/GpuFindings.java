@@ -40,8 +40,8 @@ final class GpuFindings {
             findings.add(Finding.fail(
                     Finding.CONTAINER,
                     "The container lost access to its GPUs. This often happens after 'systemctl daemon-reload'.",
-                    "Run 'corelink restart'. To prevent this, use CDI or set \"exec-opts\":"
-                            + " [\"native.cgroupdriver=cgroupfs\"] in /etc/docker/daemon.json"));
+                    "Run 'corelink restart'. If you created it with docker run, prevent this by adding:"
+                            + " --device-cgroup-rule 'c 195:* rw'"));
         }
         return findings;
     }

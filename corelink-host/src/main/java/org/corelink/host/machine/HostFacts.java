@@ -63,6 +63,7 @@ public record HostFacts(
      * @param cdiFolders {@code docker info}: the folders for CDI specifications; fails without support for CDI
      * @param client {@code docker --version}; contains the name of Podman if it is installed instead
      * @param socket whether this user may use the daemon's socket
+     * @param isSnap whether Docker is installed as a snap
      * @param containerGpus {@code nvidia-smi -L} in the running container; null = no container with GPUs runs
      */
     public record DockerFacts(
@@ -71,6 +72,7 @@ public record HostFacts(
             ProgramResult cdiFolders,
             ProgramResult client,
             SocketAccess socket,
+            boolean isSnap,
             @Nullable ProgramResult containerGpus) {
         public enum SocketAccess {
             OPEN,

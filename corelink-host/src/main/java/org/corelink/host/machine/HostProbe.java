@@ -74,6 +74,18 @@ public class HostProbe {
         return readOr("/proc/sys/kernel/hostname", "localhost").strip();
     }
 
+    /** Whether the first program with this name on the PATH belongs to a snap, which is a link to {@code /usr/bin/snap}. */
+    boolean isFromSnap(String program) {
+        for (String directory : environment.getOrDefault("PATH", "").split(":", -1)) {
+            try {
+                return Path.of(directory, program).toRealPath().endsWith("snap");
+            } catch (IOException e) {
+                // Not in this directory.
+            }
+        }
+        return false;
+    }
+
     /** The id of this host, which does not depend on its name. */
     public HostId hostId() {
         Set<String> cards = new HashSet<>();

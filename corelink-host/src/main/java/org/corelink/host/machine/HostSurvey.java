@@ -94,7 +94,17 @@ public final class HostSurvey {
                 ? runner.run(Command.of("docker", "exec", container, "nvidia-smi", "-L")
                         .within(DRIVER_TIME))
                 : null;
-        return new DockerFacts(version, runtimes, cdi, client, socket(), inside);
+        return new DockerFacts(version, runtimes, cdi, client, socket(), isSnap(version), inside);
+    }
+
+    /** The daemon decides, because a host can have the snap beside a package. The snap's daemon sees Ubuntu Core as its system. */
+    private boolean isSnap(ProgramResult version) throws InterruptedException {
+        if (!version.isSuccess()) {
+            return probe.isFromSnap("docker");
+        }
+        String daemon = runner.run(Command.of("docker", "info", "--format", "{{.OperatingSystem}} {{.DockerRootDir}}"))
+                .text();
+        return daemon.startsWith("Ubuntu Core ") || daemon.contains(" /var/snap/docker/");
     }
 
     /** An engine that was built without a release number can leave one of the two fields empty. */

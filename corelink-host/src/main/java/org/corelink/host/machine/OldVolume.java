@@ -14,7 +14,8 @@ import org.corelink.shared.Impure;
 
 /**
  * The Docker volume in which containers of earlier releases stored identity, settings and sessions of the node. Its files are
- * copied once to the node's data folder, which the container uses now. The volume does not change.
+ * copied once to the node's data folder, which the container uses now. The volume does not change. That of 0.01.9 has
+ * the same name, but no node.
  */
 @Impure
 public final class OldVolume {
@@ -23,6 +24,7 @@ public final class OldVolume {
     /** This file in the data folder states that the files were copied. */
     private static final String DONE = "container-volume";
 
+    private static final String FOLDER = "node";
     private static final String IDENTITY = "gossip-identity.inc";
 
     private final Docker docker;
@@ -34,10 +36,11 @@ public final class OldVolume {
     /**
      * Whether the files must be copied.
      *
+     * @param image any image with a shell
      * @throws DockerException if Docker does not answer
      */
-    public boolean isDue(Path data) throws DockerException, InterruptedException {
-        return !Files.exists(data.resolve(DONE)) && docker.hasVolume(NAME);
+    public boolean isDue(String image, Path data) throws DockerException, InterruptedException {
+        return !Files.exists(data.resolve(DONE)) && docker.hasVolumeFolder(NAME, FOLDER, image);
     }
 
     /**
@@ -49,8 +52,16 @@ public final class OldVolume {
      */
     public List<String> adopt(String image, Path data) throws DockerException, IOException, InterruptedException {
         Path copy = Files.createTempDirectory(data, ".volume-");
+        try {
+            docker.copyFromVolume(NAME, FOLDER, image, copy);
+            return merge(copy, data);
+        } finally {
+            delete(copy);
+        }
+    }
+
+    private static List<String> merge(Path copy, Path data) throws IOException {
         List<String> remarks = new ArrayList<>();
-        docker.copyFromVolume(NAME, "node", image, copy);
         boolean isNewer = lastUse(copy).compareTo(lastUse(data)) > 0;
         for (Path file : filesIn(copy)) {
             Path target = data.resolve(copy.relativize(file));
@@ -69,7 +80,6 @@ public final class OldVolume {
                 }
             }
         }
-        delete(copy);
         Files.writeString(
                 data.resolve(DONE),
                 "The files of the Docker volume " + NAME + " were copied here. To delete it, run: docker volume rm "

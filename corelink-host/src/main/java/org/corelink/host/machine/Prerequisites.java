@@ -118,7 +118,7 @@ public final class Prerequisites {
             return Finding.warn(
                     subject,
                     "Can't tell whether the clock is accurate (" + facts.clock().source() + ").",
-                    "Install a time service: sudo apt-get install chrony");
+                    "Install a time service: " + Finding.INSTALL + "chrony");
         }
         String text = String.format(
                 Locale.ROOT, "%.3f s off, according to %s", drift, facts.clock().source());
@@ -149,7 +149,7 @@ public final class Prerequisites {
             findings.add(Finding.fail(
                     "PAM",
                     "Linux-PAM (libpam.so.0), which checks passwords at sign-in, isn't installed.",
-                    "On Debian and Ubuntu, run: sudo apt-get install libpam0g"));
+                    "On Debian and Ubuntu, run: " + Finding.INSTALL + "libpam0g"));
         }
         if (!facts.root()) {
             findings.add(Finding.warn(

@@ -16,6 +16,7 @@ import org.corelink.gossip.Mode;
 import org.corelink.host.compatibility.CommandFacts;
 import org.corelink.host.machine.FixedFacts;
 import org.corelink.host.machine.HostFacts;
+import org.corelink.host.machine.InspectOutput;
 import org.corelink.host.machine.RecordingRunner;
 import org.corelink.node.clock.ClockReading;
 import org.corelink.server.config.MinimumTls;
@@ -42,20 +43,8 @@ class CommandLineCompatibilityTest {
     /** Its default is the newest image that was tested, and changes with the releases. */
     private static final String BASE_IMAGE = "--base-image";
 
-    private static final String RUNNING = """
-        true
-        running
-        healthy
-        2026-11-26T10:00:00Z
-        sha256:ab
-        1.2.3
-        CORELINK_UID=1000
-        CORELINK_PORT=8443
-
-        0 0
-        """;
-    private static final String ENDED =
-            RUNNING.replace("true\nrunning", "false\nexited").replaceFirst("0 0\n$", "1 0\n");
+    private static final String RUNNING = InspectOutput.RUNNING.text();
+    private static final String ENDED = InspectOutput.RUNNING.exited(1).text();
 
     /** The help of ee3a351a listed them, and the command refused them. */
     private static final Set<String> NEVER_ACCEPTED =

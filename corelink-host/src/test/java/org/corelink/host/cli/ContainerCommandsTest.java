@@ -1,16 +1,17 @@
 package org.corelink.host.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.machine.InspectOutput.RUNNING;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.host.machine.FixedFacts;
 import org.corelink.host.machine.ImageBuild;
+import org.corelink.host.machine.InspectOutput;
 import org.corelink.host.machine.RecordingRunner;
 import org.corelink.node.exec.ProgramRunner;
 import org.corelink.server.Version;
@@ -23,21 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The commands that need Docker, against a Docker that only answers. */
 class ContainerCommandsTest {
-    private static final String RUNNING = """
-        true
-        running
-        healthy
-        2026-11-26T10:00:00Z
-        sha256:ab
-        1.2.3
-        CORELINK_UID=1000
-        CORELINK_PORT=8443
-
-
-        0 0
-        """;
-    private static final String ENDED =
-            RUNNING.replace("true\nrunning", "false\nexited").replaceFirst("0 0\n$", "1 0\n");
+    private static final String ENDED = RUNNING.exited(1).text();
 
     private final RecordingTerminal terminal = new RecordingTerminal();
     private final RecordingRunner runner = new RecordingRunner();
@@ -54,7 +41,7 @@ class ContainerCommandsTest {
             Files.createDirectories(application.resolve(part));
         }
         runner.answer("docker", "")
-                .answer("docker container inspect", RUNNING)
+                .answer("docker container inspect", RUNNING.text())
                 .fail("docker image inspect", "No such image")
                 .answer("docker volume ls", "");
     }
@@ -100,11 +87,15 @@ class ContainerCommandsTest {
     @Test
     void gpusAreHandedOverUnlessTheyAreNotWanted() {
         run("--start");
-        assertThat(runner.commandsOf("docker run").getFirst()).contains("--gpus all");
+        assertThat(runner.commandsOf("docker run").getFirst())
+                .contains("--gpus all", "--device-cgroup-rule c 195:* rw");
+        run("--start", "--no-gpu");
+        assertThat(runner.commandsOf("docker run").getLast()).doesNotContain("--gpus", "--device");
     }
 
     @Test
     void runningContainerIsEndedWithAGoodbyeBeforeItIsReplaced() {
+        runner.answer("docker container ls", "0123456789ab corelink-previous-0123456789ab");
         run("--start");
         assertThat(runner.commands.stream().filter(line -> line.matches("docker (container (stop|rm)|run) .*")))
                 .extracting(line -> line.replaceFirst("( corelink| --detach).*", ""))
@@ -127,7 +118,13 @@ class ContainerCommandsTest {
         CORELINK_UID=1000;mount /certificates /home/ben/.corelink/nodes/alpha   | --start   | --data /home/ben/.corelink
         """)
     void foreignContainerIsOnlyChangedAfterAYes(String facts, String command, String nextStep) {
-        runner.answer("docker container inspect", RUNNING.replace("CORELINK_UID=1000", facts.replace(';', '\n')));
+        InspectOutput foreign = RUNNING.withEnv(facts.split(";", -1));
+        if (facts.contains("label ")) {
+            foreign = foreign.with("/Config/Labels/" + facts.replaceFirst(".*label ", ""), "lab");
+        } else if (facts.contains("mount ")) {
+            foreign = foreign.withCertificates(facts.replaceFirst(".* ", ""));
+        }
+        runner.answer("docker container inspect", foreign.text());
         assertThat(run(command)).isEqualTo(ExitCode.FAILED);
         assertThat(terminal.questions).hasSize(1);
         assertThat(terminal.allProblems()).contains("Nothing was changed", nextStep);
@@ -142,7 +139,9 @@ class ContainerCommandsTest {
     @ParameterizedTest
     @CsvSource({"--stop", "--restart", "start --yes"})
     void containerOfDockerRunCanBeChangedWithoutATerminal(String command) {
-        runner.answer("docker container inspect", RUNNING.replace("CORELINK_UID=1000", "CORELINK_WEBAPP=/war"));
+        runner.answer(
+                "docker container inspect",
+                RUNNING.withEnv("CORELINK_WEBAPP=/war").text());
         assertThat(run(command.split(" ", -1))).isEqualTo(ExitCode.DONE);
         assertThat(terminal.questions).isEmpty();
         assertThat(changes()).isNotEmpty();
@@ -153,7 +152,7 @@ class ContainerCommandsTest {
         Path link = Files.createSymbolicLink(application.resolve("link"), Files.createDirectory(home.resolve("data")));
         runner.answer(
                 "docker container inspect",
-                RUNNING.replace("CORELINK_PORT", "mount /certificates " + link + "/nodes/alpha\nCORELINK_PORT"));
+                RUNNING.withCertificates(link + "/nodes/alpha").text());
         run("--start", "--data", home.resolve("data").toString());
         assertThat(terminal.questions).isEmpty();
     }
@@ -163,7 +162,7 @@ class ContainerCommandsTest {
         runner.fail("docker container inspect", "No such container").fail("docker run", "The name is already in use");
         ProgramRunner appearing = (command, lines) -> {
             if (command.argv().contains("build")) {
-                runner.answer("docker container inspect", RUNNING);
+                runner.answer("docker container inspect", RUNNING.text());
             }
             return runner.run(command, lines);
         };
@@ -224,13 +223,25 @@ class ContainerCommandsTest {
 
     @Test
     void containerThatFailsAgainAndAgainIsEnded() {
-        runner.answer("docker container inspect", RUNNING.replaceFirst("0 0\n$", "1 2\n"));
-        assertThat(run("--start")).isEqualTo(ExitCode.FAILED);
+        ProgramRunner failing = (command, lines) -> {
+            if (command.argv().contains("rename")) {
+                runner.fail("docker container inspect", "No such container");
+            } else if (command.argv().contains("--detach")) {
+                runner.answer(
+                        "docker container inspect",
+                        RUNNING.with("/Id", "new").with("/RestartCount", 2).text());
+            }
+            return runner.run(command, lines);
+        };
+        runner.answer("docker container inspect", RUNNING.with("/Id", "old").text());
+        Host host = new FixedHost(home, true, Optional.of(application));
+        assertThat(new CommandLineInterface(terminal, host, new RecordingStarter(), failing).run("--start"))
+                .isEqualTo(ExitCode.FAILED);
         assertThat(runner.commands)
                 .containsSubsequence(
                         "docker container stop corelink",
                         "docker container rm --force corelink",
-                        "docker container rename corelink-previous- corelink",
+                        "docker container rename corelink-previous-old corelink",
                         "docker container start corelink");
     }
 
@@ -342,6 +353,47 @@ class ContainerCommandsTest {
         assertThat(run(without(), "check", "--any-os")).isEqualTo(ExitCode.PREREQUISITE_MISSING);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        inactive   | false | none    | check           | service is stopped. To start it
+        inactive   | true  | none    | check           | service is stopped. To start it
+        activating | true  | none    | check           | service is starting
+        active     | true  | none    | check           | service is starting
+        failed     | true  | none    | check           | service has failed
+        inactive   | true  | exited  | check           | service is stopped
+        inactive   | false | foreign | check           | service is stopped
+        inactive   | false | denied  | check           | service is stopped
+        inactive   | false | exited  | check           | OK Docker
+        inactive   | true  | running | check           | OK Docker
+        inactive   | false | none    | container check | OK Docker
+        inactive   | false | none    | check --no-gpu  | OK Docker
+        not-found  | false | none    | check           | OK Docker
+        """)
+    void checkTellsAServiceThatIsDownFromAContainer(
+            String state, boolean isEnabled, String container, String command, String finding) throws Exception {
+        runner.answer(
+                "systemctl show",
+                "LoadState=%s\nActiveState=%s".formatted(state.equals("not-found") ? state : "loaded", state));
+        if (isEnabled) {
+            Path wants = Files.createDirectories(home.resolve("etc/systemd/system/multi-user.target.wants"));
+            Files.createSymbolicLink(wants.resolve("corelink.service"), Path.of("unit"));
+        }
+        switch (container) {
+            case "none" -> runner.fail("docker container inspect", "No such container");
+            case "denied" -> runner.fail("docker container inspect", "denied").fail("docker container ls", "denied");
+            case "foreign" ->
+                runner.answer("docker container inspect", RUNNING.withEnv().text());
+            default ->
+                runner.answer(
+                        "docker container inspect",
+                        RUNNING.withStatus(container).text());
+        }
+        assertThat(run(command.split(" ", -1))).isEqualTo(ExitCode.DONE);
+        assertThat(terminal.allResults())
+                .contains(finding)
+                .doesNotContain(finding.contains("Docker") ? "Service" : "Docker");
+    }
+
     @Test
     void checkForProgramsIsOneLineOfJson() {
         run(without(), "--check", "--json");
@@ -357,24 +409,27 @@ class ContainerCommandsTest {
         run(without(), "--check", "--fix");
         assertThat(terminal.questions).containsExactly("Run them?");
         assertThat(runner.commands).isEmpty();
-        assertThat(terminal.allProblems()).contains("apt-get install -y docker.io", "Nothing was changed");
+        assertThat(terminal.allProblems())
+                .contains("env NEEDRESTART_SUSPEND=1 apt-get install -y --no-remove docker.io", "Nothing was changed");
     }
 
     @Test
     void fixRunsAsRootWhatItHasShown() {
         terminal.yes = true;
-        runner.answer("apt-get", "Setting up docker.io\n").answer("sudo apt-get", "");
+        runner.answer("env", "Setting up docker.io\n").answer("sudo env", "");
         run(without(), "--check", "--fix");
         run(new FixedHost(home, false, Optional.empty(), FixedFacts.WITHOUT_DOCKER), "--check", "--fix");
         assertThat(runner.commands)
-                .containsExactly("apt-get install -y docker.io", "sudo apt-get install -y docker.io");
+                .containsExactly(
+                        "env NEEDRESTART_SUSPEND=1 apt-get install -y --no-remove docker.io",
+                        "sudo env NEEDRESTART_SUSPEND=1 apt-get install -y --no-remove docker.io");
         assertThat(terminal.allProblems()).contains("Setting up docker.io", "Checking again");
     }
 
     @Test
     void fixThatFailsSaysSo() {
         terminal.yes = true;
-        runner.fail("apt-get", "E: Unable to locate package docker.io");
+        runner.fail("env", "E: Unable to locate package docker.io");
         assertThat(run(without(), "--check", "--fix")).isEqualTo(ExitCode.PREREQUISITE_MISSING);
         assertThat(terminal.allProblems()).contains("Unable to locate package");
     }
@@ -394,15 +449,14 @@ class ContainerCommandsTest {
     /** Lets Docker report the container that the last {@code docker run} has created. */
     private String adoptLastRun() {
         String line = runner.commandsOf("docker run").getLast();
-        String variables = Stream.of(line.split(" --env ", -1))
+        String[] variables = Stream.of(line.split(" --env ", -1))
                 .filter(part -> part.startsWith("CORELINK_"))
-                .collect(Collectors.joining("\n"));
+                .toArray(String[]::new);
         runner.answer(
                 "docker container inspect",
-                RUNNING.replace(
-                        "CORELINK_PORT=8443",
-                        variables + "\nmount /certificates "
-                                + line.replaceFirst(".*source=(.*),target=/certificates.*", "$1")));
+                RUNNING.withEnv(variables)
+                        .withCertificates(line.replaceFirst(".*source=(.*),target=/certificates.*", "$1"))
+                        .text());
         return line;
     }
 

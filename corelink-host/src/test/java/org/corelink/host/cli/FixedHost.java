@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.corelink.gossip.Format;
 import org.corelink.gossip.GossipConfig;
 import org.corelink.gossip.MulticastCheck;
@@ -45,6 +46,11 @@ record FixedHost(Path home, boolean root, Optional<Path> application, HostFacts 
     @Override
     public boolean isJetson() {
         return Files.exists(home.resolve("etc/nv_tegra_release"));
+    }
+
+    @Override
+    public OptionalInt nvidiaMajor() {
+        return OptionalInt.of(195);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.OptionalInt;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.host.machine.FixedFacts;
 import org.corelink.host.machine.HostFacts.NetworkFacts;
+import org.corelink.host.machine.InspectOutput;
 import org.corelink.host.machine.PortAnswer;
 import org.corelink.host.machine.RecordingRunner;
 import org.corelink.node.exec.Command;
@@ -29,18 +30,7 @@ class ShowClusterTest {
                  {"id":"b","node":"ws2","state":"down","gpu":0,"model":"L40S","util":12,"seen":30,"trouble":"down"}]}\
         """;
 
-    private static final String RUNNING = """
-        true
-        running
-        healthy
-        2026-11-23T07:00:00Z
-        sha256:1
-        0.02.0
-        CORELINK_UID=1000
-        CORELINK_PORT=8443
-
-        0 0
-        """;
+    private static final String RUNNING = InspectOutput.RUNNING.text();
 
     @TempDir
     private Path home;

@@ -1,6 +1,7 @@
 package org.corelink.host.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.machine.InspectOutput.RUNNING;
 
 import java.nio.file.Path;
 import java.util.Optional;
@@ -11,17 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code status} where no server responds to local commands, so that Docker and systemd are all that it has. */
 class StatusCommandTest {
     private static final String INSPECT = "docker container inspect";
-    private static final String RUNNING = """
-        true
-        running
-        healthy
-        2026-11-26T10:00:00Z
-        sha256:1
-        1.2.3
-        CORELINK_UID=1000
-        CORELINK_PORT=8443
-        0 0
-        """;
 
     @TempDir
     private Path home;
@@ -36,11 +26,11 @@ class StatusCommandTest {
 
     @Test
     void containerIsReportedAndExitCodeIsFourIfItIsNotRunning() {
-        runner.answer(INSPECT, RUNNING);
+        runner.answer(INSPECT, RUNNING.text());
         assertThat(run("--status")).isEqualTo(ExitCode.DONE);
         assertThat(terminal.allResults())
                 .contains("CoreLink 1.2.3 is running in a container (healthy", "https://localhost:8443/");
-        runner.answer(INSPECT, RUNNING.replace("true\nrunning", "false\nexited").replace("0 0", "1 1"));
+        runner.answer(INSPECT, RUNNING.exited(1).with("/RestartCount", 1).text());
         assertThat(run("--status")).isEqualTo(ExitCode.NOT_RUNNING);
         assertThat(terminal.results.getLast()).contains("isn't running", "exited (exit code 1)", "logs");
         runner.fail(INSPECT, "No such container").answer("docker container ls", "");
@@ -50,7 +40,9 @@ class StatusCommandTest {
 
     @Test
     void jsonLeavesOutWhatIsUnknown() {
-        runner.answer(INSPECT, RUNNING.replace("healthy", "").replace("1.2.3", "<no value>"));
+        runner.answer(
+                INSPECT,
+                RUNNING.with("/State/Health", null).with("/Config/Labels", null).text());
         run("--status", "--json");
         assertThat(terminal.allResults())
                 .isEqualTo("{\"running\":true,\"status\":\"running\",\"since\":\"2026-11-26T10:00:00Z\","
@@ -59,8 +51,7 @@ class StatusCommandTest {
 
     @Test
     void containerOfAnotherProgramIsNotCoreLink() {
-        runner.answer(INSPECT, RUNNING.replace("CORELINK_UID=1000", "POSTGRES_DB=corelink"))
-                .answer("docker container ls", "");
+        runner.answer(INSPECT, RUNNING.withEnv("POSTGRES_DB=corelink").text()).answer("docker container ls", "");
         assertThat(run("--status")).isEqualTo(ExitCode.NOT_RUNNING);
         assertThat(terminal.allProblems()).contains("isn't from CoreLink's image");
     }

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.corelink.host.machine.ContainerSpec.GpuAccess;
@@ -101,6 +102,7 @@ class ContainerSpecTest {
                 "ws1",
                 443,
                 GpuAccess.NONE,
+                OptionalInt.empty(),
                 ConsoleSettings.fromEnvironment(new Variables(Map.of())),
                 Optional.empty());
         assertThat(spec.runArguments())
@@ -123,6 +125,7 @@ class ContainerSpecTest {
                 "ws1",
                 443,
                 gpus,
+                OptionalInt.empty(),
                 ConsoleSettings.fromEnvironment(new Variables(options)),
                 Optional.empty());
     }

@@ -16,22 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DockerTest {
-    private static final String RUNNING = """
-        true
-        running
-        healthy
-        2026-11-26T10:00:00Z
-        sha256:ab
-        1.2.3
-        PATH=/bin
-        CORELINK_UID=1000
-        CORELINK_PORT=8443
-        CORELINK_PATH=/corelink
-
-        gpus
-        0 0
-        """;
-
     private final RecordingRunner runner = new RecordingRunner();
     private final Docker docker = new Docker(runner);
 
@@ -48,7 +32,14 @@ class DockerTest {
 
     @Test
     void stateIsRead() throws Exception {
-        runner.answer("docker container inspect", RUNNING);
+        runner.answer(
+                "docker container inspect",
+                InspectOutput.recorded("running")
+                        .with("/Id", "1d")
+                        .with("/Image", "sha256:ab")
+                        .with("/State/StartedAt", "2026-11-26T10:00:00Z")
+                        .withEnv("CORELINK_UID=1000", "CORELINK_PORT=8443", "CORELINK_PATH=/corelink", "no_proxy")
+                        .text());
         assertThat(docker.state())
                 .contains(new ContainerState(
                         true,
@@ -56,21 +47,61 @@ class DockerTest {
                         "healthy",
                         "2026-11-26T10:00:00Z",
                         "sha256:ab",
-                        "1.2.3",
+                        "0.03.2",
                         8_443,
                         "/corelink",
                         true,
                         0,
                         0,
-                        new Identity("", Origin.START, null)));
+                        new Identity("1d", Origin.START, Path.of("/home/anna/.corelink/nodes/ws2"))));
+    }
+
+    @Test
+    void containerThatNeverStartedHasNoHealth() throws Exception {
+        runner.answer(
+                "docker container inspect", InspectOutput.recorded("created").text());
+        assertThat(docker.state().orElseThrow())
+                .extracting(
+                        ContainerState::status, ContainerState::health, ContainerState::origin, ContainerState::port)
+                .containsExactly("created", null, Origin.START, 8_443);
+    }
+
+    @Test
+    void onlyImageAndVolumeTogetherMakeAContainerThatOf0019() throws Exception {
+        InspectOutput legacy = InspectOutput.recorded("legacy");
+        assertThat(originOf(legacy)).isEqualTo(Origin.LEGACY);
+        assertThat(originOf(legacy.with("/Config/Image", "redis:7"))).isEqualTo(Origin.OTHER);
+        assertThat(originOf(legacy.with("/Mounts", List.of()))).isEqualTo(Origin.OTHER);
+        assertThat(originOf(legacy.with("/Config/Labels/com.docker.compose.project", "shop")))
+                .isEqualTo(Origin.OTHER);
+    }
+
+    @Test
+    void valueWithSeveralLinesIsOneValue() throws Exception {
+        InspectOutput other = InspectOutput.RUNNING.withEnv("NOTE=a\nCORELINK_UID=1");
+        assertThat(originOf(other)).isEqualTo(Origin.OTHER);
+        assertThat(docker.settings().values()).containsEntry("NOTE", "a\nCORELINK_UID=1");
+    }
+
+    private Origin originOf(InspectOutput container) throws Exception {
+        runner.answer("docker container inspect", container.text());
+        return docker.state().orElseThrow().origin();
+    }
+
+    @Test
+    void unreadableOutputIsNotAMissingContainer() {
+        runner.answer("docker container inspect", "[{\"Id\":");
+        assertThatThrownBy(docker::state).hasMessageStartingWith("Can't read the output of `docker container inspect");
     }
 
     @Test
     void serverOfDockerRunTellsItsAddressOrElseItsArgumentsDo() throws Exception {
         runner.answer(
                 "docker container inspect",
-                RUNNING.replace("CORELINK_UID=1000", "CORELINK_WEBAPP=/opt/corelink/war")
-                        .replace("\ngpus", "arguments --ca-port 1 --port=9443 --path /gpu\n"));
+                InspectOutput.RUNNING
+                        .withEnv("CORELINK_WEBAPP=/opt/corelink/war", "CORELINK_PORT=8443")
+                        .with("/Config/Cmd", List.of("--ca-port", "1", "--port=9443", "--path", "/gpu"))
+                        .text());
         assertThat(docker.state().orElseThrow())
                 .extracting(ContainerState::origin, ContainerState::port, ContainerState::path, ContainerState::gpus)
                 .containsExactly(Origin.IMAGE, 9_443, "/gpu", false);
@@ -91,7 +122,9 @@ class DockerTest {
 
     @Test
     void valuesThatDockerDoesNotReportAreAbsent() throws Exception {
-        runner.answer("docker container inspect", "false\nexited\n\nx\nsha256:ab\n<no value>\nA=b\n\n\n137 3\n");
+        runner.answer(
+                "docker container inspect",
+                "[{\"Id\":\"1d\",\"State\":{\"Status\":\"exited\",\"ExitCode\":137},\"RestartCount\":3,\"Config\":{\"Labels\":null}}]");
         ContainerState state = docker.state().orElseThrow();
         assertThat(state.health()).isNull();
         assertThat(state.version()).isNull();
@@ -154,7 +187,7 @@ class DockerTest {
         runner.fail("docker build", "pull access denied");
         assertThatThrownBy(() -> docker.build(
                         new ImageBuild("corelink:1.2.3", new ImageContent(folder), "base:1", "1.2.3"), _ -> {}))
-                .hasMessageContaining("pull access denied")
+                .hasMessageStartingWith("`docker build` exited with code 1: pull access denied")
                 .hasMessageContaining("--base-image");
     }
 

@@ -31,6 +31,7 @@ public final class FixedFacts {
             ok("docker", ""),
             ok("docker", "Docker version 28.2.2, build e6534b4"),
             DockerFacts.SocketAccess.OPEN,
+            false,
             null);
 
     static final NetworkFacts LAN = new NetworkFacts(
@@ -60,7 +61,7 @@ public final class FixedFacts {
 
     /** A Docker whose programs all answer the same. */
     static DockerFacts docker(ProgramResult answer, DockerFacts.SocketAccess socket) {
-        return new DockerFacts(answer, answer, answer, answer, socket, null);
+        return new DockerFacts(answer, answer, answer, answer, socket, false, null);
     }
 
     static HostFacts with(OperatingSystem system) {

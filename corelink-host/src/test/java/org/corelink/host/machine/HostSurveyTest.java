@@ -2,10 +2,13 @@ package org.corelink.host.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.corelink.host.machine.Finding.Severity;
 import org.corelink.host.machine.Prerequisites.Requirements;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,6 +34,32 @@ class HostSurveyTest {
         HostFacts facts = survey.facts(WANTED, "corelink");
         assertThat(facts.docker().containerGpus()).isNotNull();
         assertThat(runner.commandsOf("docker exec")).hasSize(1);
+    }
+
+    /** The system is empty if the daemon doesn't respond. */
+    @ParameterizedTest
+    @CsvSource({
+        "snap, Ubuntu Core 22, /var/snap/docker/common/var-lib-docker, true",
+        "snap, Ubuntu Core 24, /mnt/docker, true",
+        "docker-ce, Ubuntu Core 22, /var/snap/docker/common/var-lib-docker, true",
+        "snap, '', '', true",
+        "snap, Ubuntu 24.04.1 LTS, /var/lib/docker, false",
+        "docker-ce, Ubuntu 24.04.1 LTS, /data/snap/docker, false",
+        "docker-ce, '', '', false"
+    })
+    void snapIsRefused(String client, String system, String root, boolean isRefused, @TempDir Path bin)
+            throws Exception {
+        Files.createSymbolicLink(bin.resolve("docker"), Files.createFile(bin.resolve(client)));
+        runner.fail("docker", "permission denied").answer("docker context inspect", "tcp://localhost");
+        if (!system.isEmpty()) {
+            runner.answer("docker version", "28.1.1")
+                    .answer("docker info --format {{.OperatingSystem}}", system + " " + root);
+        }
+        HostProbe probe = new HostProbe(Map.of("PATH", bin.resolve("missing") + ":" + bin));
+        Finding finding = DockerFindings.of(new HostSurvey(probe, runner).facts(WANTED, "corelink"))
+                .getFirst();
+        assertThat(finding.text().contains("as a snap")).isEqualTo(isRefused);
+        assertThat(finding.severity()).isEqualTo(isRefused || system.isEmpty() ? Severity.FAIL : Severity.OK);
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.corelink.host.machine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,13 +26,14 @@ class OldVolumeTest {
     @TempDir
     private Path data;
 
+    private final RecordingRunner others = new RecordingRunner()
+            .answer("docker", "")
+            .answer("docker volume ls", "corelink-data")
+            .answer("docker container run", "yes");
     private final OldVolume old = new OldVolume(new Docker(new Copying()));
 
     /** A Docker that copies from {@link #volume}. */
     private final class Copying implements ProgramRunner {
-        private final RecordingRunner others =
-                new RecordingRunner().answer("docker", "").answer("docker volume ls", "corelink-data");
-
         @Override
         public ProgramResult run(Command command, Consumer<String> lines) throws InterruptedException {
             if (command.argv().contains("cp")) {
@@ -61,12 +63,26 @@ class OldVolumeTest {
 
     @Test
     void everythingIsCopiedOnce() throws Exception {
-        assertThat(old.isDue(data)).isTrue();
+        assertThat(old.isDue("image", data)).isTrue();
         assertThat(old.adopt("image", data)).hasSize(1);
         assertThat(data.resolve("roles")).hasContent("viewer: all");
         assertThat(data.resolve("sessions")).hasContent("container");
         assertThat(data).isDirectoryNotContaining(file -> file.toString().contains(".volume-"));
-        assertThat(old.isDue(data)).isFalse();
+        assertThat(old.isDue("image", data)).isFalse();
+    }
+
+    @Test
+    void volumeWithoutANodeIsLeftAlone() throws Exception {
+        others.answer("docker container run", "");
+        assertThat(old.isDue("image", data)).isFalse();
+    }
+
+    @Test
+    void failedCopyLeavesNothingAndIsTriedAgain() throws Exception {
+        others.fail("docker container cp", "no space left on device");
+        assertThatThrownBy(() -> old.adopt("image", data)).hasMessageContaining("no space left");
+        assertThat(data).isEmptyDirectory();
+        assertThat(old.isDue("image", data)).isTrue();
     }
 
     @Test

@@ -92,7 +92,9 @@ class PrerequisitesTest {
     void missingDockerIsInstalled() {
         Finding finding = of("Docker", FixedFacts.WITHOUT_DOCKER);
         assertThat(finding.severity()).isEqualTo(Severity.FAIL);
-        assertThat(finding.fix()).containsExactly(List.of("apt-get", "install", "-y", "docker.io"));
+        assertThat(finding.fix())
+                .containsExactly(
+                        List.of("env NEEDRESTART_SUSPEND=1 apt-get install -y --no-remove docker.io".split(" ", -1)));
     }
 
     /** The words of some clients: a template's own error, none, and Docker's of three versions. */
@@ -133,6 +135,7 @@ class PrerequisitesTest {
                 FixedFacts.DOCKER.cdiFolders(),
                 FixedFacts.DOCKER.client(),
                 SocketAccess.OPEN,
+                false,
                 null);
         assertThat(of("Docker", FixedFacts.with(built)).severity()).isEqualTo(Severity.OK);
     }
@@ -160,6 +163,7 @@ class PrerequisitesTest {
                 hanging("docker"),
                 FixedFacts.DOCKER.client(),
                 SocketAccess.OPEN,
+                false,
                 hanging("docker"));
         assertThat(of("GPUs in Docker", FixedFacts.with(late)).text()).contains("timed out after");
         assertThat(of("Container", FixedFacts.with(late)).text()).doesNotContain("lost");
@@ -238,6 +242,7 @@ class PrerequisitesTest {
                         ok("docker", "/etc/cdi /var/run/cdi"),
                         version,
                         SocketAccess.OPEN,
+                        false,
                         null),
                 FixedFacts.LAN,
                 1L << 40,
@@ -254,6 +259,7 @@ class PrerequisitesTest {
                 good.cdiFolders(),
                 good.client(),
                 good.socket(),
+                false,
                 failed("docker", "Failed to initialize NVML: Unknown Error"));
         assertThat(of("Container", FixedFacts.with(lost)).advice()).contains("corelink restart");
     }
@@ -350,7 +356,7 @@ class PrerequisitesTest {
     private static HostFacts docker(ProgramResult version, String runtimes) {
         ProgramResult noCdi = failed("docker", "no such field");
         return FixedFacts.with(
-                new DockerFacts(version, ok("docker", runtimes), noCdi, version, SocketAccess.OPEN, null));
+                new DockerFacts(version, ok("docker", runtimes), noCdi, version, SocketAccess.OPEN, false, null));
     }
 
     private static HostFacts gpus(ProgramResult list) {

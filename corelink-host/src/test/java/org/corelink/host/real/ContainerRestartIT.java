@@ -39,6 +39,13 @@ class ContainerRestartIT {
         host = lan.boot("gpu1");
         host.run(RealHost.resource("stand-in-toolkit.sh"));
         DockerEngine.start(host);
+        // As on Ubuntu. The device has the number of /dev/fuse, which containers don't get by default.
+        host.run("""
+            sed -i 's/{/{"exec-opts": ["native.cgroupdriver=systemd"], /' /etc/docker/daemon.json
+            systemctl restart docker
+            mknod -m 666 /dev/nvidiactl c 10 229
+            printf '#!/bin/sh\\n[ ! -e /etc/hook ] || . /etc/hook\\n' >/usr/bin/nvidia-container-runtime-hook
+            """);
         Lab.providePackages(List.of(host), "6a7261e4", "0.03.1", packages);
         host.write(
                 "/root/docker.sh", Files.readString(BootedHost.SOURCES.resolve("corelink-host/src/test/sh/docker.sh")));
@@ -104,13 +111,28 @@ class ContainerRestartIT {
                         + " $!",
                 "previous container is back"));
         for (Map.Entry<String, String> failure : failures.entrySet()) {
-            Result result = host.tryAs("anna", failure.getKey());
-            assertThat(result.output()).contains(failure.getValue());
-            assertThat(result.exitCode()).isNotZero();
-            assertThat(anna(ID)).isEqualTo(before);
-            await(() -> anna(CURL + "--fail https://localhost:8443/healthz"));
+            assertFails(failure.getKey(), failure.getValue(), before);
         }
+        // NVIDIA's hook fails always, and then only for the new container.
+        host.write("/etc/hook", "echo driver error >&2; exit 1");
+        assertFails("corelink --restart", "driver error", before);
+        host.write("/etc/hook", "echo '/bin/rm /etc/hook; echo driver error >&2; exit 1' >/etc/hook");
+        assertFails("corelink --restart", "previous container is back", before);
+        // The command is killed while the new container starts.
+        host.write("/etc/hook", "echo '/bin/rm /etc/hook; kill -9 $(/bin/cat /home/anna/pid); exit 1' >/etc/hook");
+        assertFails(
+                "sh -c 'echo $$ >pid; exec corelink --restart' || corelink --restart --interface eht0",
+                "didn't finish",
+                before);
         assertThat(host.runAs("ben", "corelink --restart 2>&1")).contains("keeps its build");
+    }
+
+    private static void assertFails(String script, String message, String containers) throws IOException {
+        Result result = host.tryAs("anna", script);
+        assertThat(result.output()).contains(message);
+        assertThat(result.exitCode()).isNotZero();
+        assertThat(anna(ID)).isEqualTo(containers);
+        await(() -> anna(CURL + "--fail https://localhost:8443/healthz"));
     }
 
     @Test
@@ -120,5 +142,39 @@ class ContainerRestartIT {
                 .contains("https://localhost:9443/");
         assertThat(anna("touch go; corelink wait $(cat ids)").lines()).hasSize(JOBS);
         assertThat(anna("cat starts").lines()).hasSize(JOBS).doesNotHaveDuplicates();
+    }
+
+    @Test
+    @Order(4)
+    void gpusOutlastADaemonReloadAndAMissingDeviceFile() throws IOException {
+        // NVIDIA's hook would create the file in the container.
+        String open = """
+            cp -a /dev/nvidiactl "/proc/$(docker inspect --format '{{.State.Pid}}' corelink)/root/dev"
+            systemctl daemon-reload
+            docker exec corelink sh -c ': </dev/nvidiactl'
+            """;
+        host.run(open);
+        host.run("rm /dev/nvidiactl; docker restart corelink");
+    }
+
+    @Test
+    @Order(5)
+    void firstStartWorksAfterAFailureAndAfterRelease0019() throws IOException {
+        String start = "corelink --start --any-os --port 8443 --base-image localhost/base";
+        anna("docker rm --force corelink");
+        host.write("/etc/hook", "echo driver error >&2; exit 1");
+        assertThat(host.tryAs("anna", start).output()).containsPattern("`docker run` exited .* driver error");
+        assertThat(anna(ID)).isEmpty();
+
+        host.run("rm /etc/hook");
+        anna("docker tag " + DockerEngine.IMAGE
+                + " corelink:latest; docker run --detach --name corelink --network none --volume"
+                + " corelink-data:/data corelink:latest; docker exec corelink sh -c 'mkdir /data/ssl; echo 00"
+                + " >/data/secret_key'");
+        String volume = "ls -lR --full-time /var/lib/docker/volumes/corelink-data/_data";
+        String files = host.run(volume);
+        assertThat(anna(start)).contains("https://localhost:8443/").doesNotContain("volume");
+        assertThat(anna(ID).lines()).hasSize(1);
+        assertThat(host.run(volume)).contains("secret_key").isEqualTo(files);
     }
 }
