@@ -184,8 +184,13 @@ public final class Docker {
      * @throws DockerException if it can't
      */
     public void requireGpus(ContainerSpec spec) throws DockerException, InterruptedException {
-        if (!spec.nvidiaOptions().isEmpty()) {
-            requireStarted(runScript(spec.image(), spec.nvidiaOptions(), "true"));
+        if (spec.nvidiaOptions().isEmpty()) {
+            return;
+        }
+        ProgramResult trial = runScript(spec.image(), spec.nvidiaOptions(), "true");
+        if (!trial.isSuccess()) {
+            throw new DockerException(
+                    trial, "Docker can't start a container with GPUs, so the running one was kept. " + CHECK);
         }
     }
 
@@ -342,7 +347,7 @@ public final class Docker {
         private static final long serialVersionUID = 1L;
 
         /** A longer command is reduced to its verb, so that it doesn't bury the reason. */
-        private static final int MAX_COMMAND_LENGTH = 100;
+        private static final int MAX_COMMAND_LENGTH = 70;
 
         private final boolean isLate;
 

@@ -139,7 +139,7 @@ class ContainerFailuresTest {
         docker.isToolkitBroken = true;
         assertThat(run("restart")).isEqualTo(ExitCode.FAILED);
         assertThat(docker.list()).containsExactly(FIRST);
-        assertThat(terminal.allProblems()).contains("driver error");
+        assertThat(terminal.allProblems()).contains("driver error", "running one was kept");
         assertThat(run("restart", "--no-gpu", "--yes")).isEqualTo(ExitCode.DONE);
     }
 
