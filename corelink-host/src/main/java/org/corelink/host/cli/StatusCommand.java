@@ -197,7 +197,7 @@ final class StatusCommand extends HostCommand {
             return Optional.empty();
         }
         if (state.isEmpty()
-                || state.get().origin() == Origin.START
+                || state.get().origin() != Origin.IMAGE
                 || !state.get().running()) {
             return state;
         }

@@ -5,6 +5,7 @@ import static org.corelink.host.machine.InspectOutput.RUNNING;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import org.corelink.host.machine.InspectOutput;
 import org.corelink.host.machine.RecordingRunner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,14 @@ class StatusCommandTest {
         runner.answer(INSPECT, RUNNING.withEnv("POSTGRES_DB=corelink").text()).answer("docker container ls", "");
         assertThat(run("--status")).isEqualTo(ExitCode.NOT_RUNNING);
         assertThat(terminal.allProblems()).contains("isn't from CoreLink's image");
+    }
+
+    @Test
+    void containerOf0019IsReportedWithoutAskingItsServer() {
+        runner.answer(INSPECT, InspectOutput.recorded("legacy").text());
+        assertThat(run("--status")).isEqualTo(ExitCode.DONE);
+        assertThat(terminal.allResults()).contains("is running in a container (with GPUs");
+        assertThat(runner.commandsOf(INSPECT)).hasSize(1);
     }
 
     @Test
