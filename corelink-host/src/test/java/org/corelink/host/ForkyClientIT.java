@@ -23,6 +23,9 @@ class ForkyClientIT extends OtherTools {
     class Endings extends JobEndingIT {}
 
     @Nested
+    class EndingTable extends EndingTableIT {}
+
+    @Nested
     class Results extends JobResultsIT {}
 
     @Nested

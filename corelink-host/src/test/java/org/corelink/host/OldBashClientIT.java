@@ -22,6 +22,9 @@ class OldBashClientIT extends OtherTools {
     class Endings extends JobEndingIT {}
 
     @Nested
+    class EndingTable extends EndingTableIT {}
+
+    @Nested
     class Results extends JobResultsIT {}
 
     @Nested
