@@ -35,11 +35,18 @@ record KnownCause(Kind kind, int index) {
             Map.entry(
                     Kind.GPU_OUT_OF_MEMORY,
                     anyOf(
-                            "(?:CUDA|HIP)(?:\\]:| error:| failure(?: 2)?)? '?out of memory",
+                            "(?:CUDA|HIP)(?:\\]:|(?: driver)? error:| failure(?: 2)?| failed with error 2)? '?out of"
+                                    + " memory",
                             "(?:CUDA runtime error|cudaMalloc).{0,80}out of memory",
                             "(?:torch|cuda|memory)\\.OutOfMemoryError",
                             "cudaErrorMemoryAllocation|CUDA_ERROR_OUT_OF_MEMORY",
-                            "CU(?:BLAS|DNN)_STATUS_ALLOC_FAILED",
+                            "hipErrorOutOfMemory",
+                            "CU(?:BLAS|DNN|SOLVER|SPARSE)_STATUS_ALLOC_FAILED|CUFFT_ALLOC_FAILED",
+                            "CUDNN_STATUS_INTERNAL_ERROR_DEVICE_ALLOCATION_FAILED",
+                            // PyTorch fails to list the GPU's processes for its message, as with MIG and on a Jetson.
+                            "NVML_SUCCESS == r INTERNAL ASSERT FAILED at .{0,160}CUDACachingAllocator",
+                            "Dst tensor is not initialized|Failed to allocate scratch buffer for device",
+                            "on GPU:[0-9]++ failed\\. Status: out of memory",
                             "Failed to CUDA calloc",
                             "ResourceExhaustedError|OOM when allocating tensor",
                             "RESOURCE.EXHAUSTED: (?:Out of memory|Failed to allocate)",
@@ -60,6 +67,7 @@ record KnownCause(Kind kind, int index) {
             "by allocator (?:mkl)?cpu|(?:gpu|cuda)_host_bfc",
             "(?:bytes (?:on|of)|pinned) host|cudaMallocHost|cudaHostAlloc",
             "EXHAUSTED: Out of memory allocating",
+            "to \\S{0,80}device:CPU:[0-9]++ in order to run",
             "Too many open files");
 
     private static final Pattern ADVICE = anyOf(
