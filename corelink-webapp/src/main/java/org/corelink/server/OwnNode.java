@@ -115,6 +115,7 @@ final class OwnNode {
                 config.simulation().isDemo()
                         ? console.get(PretendGpus.class)
                         : GpuVendor.ofThisHost(
+                                config.data(),
                                 config.settings().processKinds(),
                                 config.settings().gpuActivity()),
                 KernelLinkSource.ofThisHost(gossip::reportedInterfaces),

@@ -88,8 +88,7 @@ class BothSourcesTest {
                 pid -> pid == 4_000 ? new Owner("ada", "python train.py", "0123456789ab") : Owner.UNKNOWN,
                 allProcessesVisible,
                 CARDS::get,
-                RELEASED::contains,
-                busId -> false);
+                RELEASED::contains);
     }
 
     static Stream<Scene> scenes() {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.node.gpu.GpuInventory.GpuIdentity;
 import org.corelink.node.gpu.nvml.NvmlGpuSource;
+import org.corelink.node.gpu.nvml.PendingResets;
 import org.corelink.node.gpu.smi.NvidiaSmiGpuSource;
 import org.corelink.node.gpu.smi.NvidiaSmiProcess;
 import org.corelink.node.gpu.source.ChosenGpuSource.Candidate;
@@ -53,7 +54,7 @@ final class RealGpus {
     /** Compares. */
     public static void main(String[] args) {
         GpuSurroundings surroundings = GpuSurroundings.ofThisHost("nvidia");
-        Candidate candidate = NvmlGpuSource.ofThisHost(surroundings, false);
+        Candidate candidate = NvmlGpuSource.ofThisHost(surroundings, PendingResets.inMemory(), false);
         if (!(candidate.open().get() instanceof Opening.Ready(GpuSource nvml, String how))) {
             System.err.println("NVML cannot be loaded. This needs a node with an NVIDIA driver.");
             System.exit(1);

@@ -21,6 +21,7 @@ import org.corelink.node.gpu.nvml.FabricDaemonCheck;
 import org.corelink.node.gpu.nvml.JetsonReadings;
 import org.corelink.node.gpu.nvml.NvidiaCommands;
 import org.corelink.node.gpu.nvml.NvmlGpuSource;
+import org.corelink.node.gpu.nvml.PendingResets;
 import org.corelink.node.gpu.nvml.SleepingGpus;
 import org.corelink.node.gpu.nvml.UninitializedGpus;
 import org.corelink.node.gpu.nvml.UnlistedProcesses;
@@ -66,7 +67,7 @@ public enum GpuVendor {
             "amdgpu.*(ring \\S+ timeout|page fault|gpu hang|lost from bus|fatal error|uncorrectable|gpu reset\\S*"
                     + " failed)",
             AmdCommands.BY_NAME,
-            _ -> AmdGpuSource.ofThisHost());
+            (_, _) -> AmdGpuSource.ofThisHost());
 
     /** Finds the errors of all vendors in the log of the kernel. */
     public static final String ERRORS =
@@ -124,13 +125,14 @@ public enum GpuVendor {
     }
 
     private interface Sources {
-        GpuSource open(boolean withActivity);
+        GpuSource open(PendingResets resets, boolean withActivity);
     }
 
-    private static GpuSource nvidia(boolean withActivity) {
+    private static GpuSource nvidia(PendingResets resets, boolean withActivity) {
         GpuSurroundings surroundings = GpuSurroundings.ofThisHost(NVIDIA.driver);
         GpuSource driver = new ChosenGpuSource(List.of(
-                NvmlGpuSource.ofThisHost(surroundings, withActivity), NvidiaSmiGpuSource.ofThisHost(surroundings)));
+                NvmlGpuSource.ofThisHost(surroundings, resets, withActivity),
+                NvidiaSmiGpuSource.ofThisHost(surroundings)));
         GpuSource complete =
                 new JetsonReadings(new SleepingGpus(driver, Path.of("/"), System::nanoTime), Path.of("/sys"));
         GpuSource checked = new FabricDaemonCheck(
@@ -142,11 +144,13 @@ public enum GpuVendor {
     /**
      * The GPUs of this host.
      *
+     * @param data the data directory
      * @param withActivity whether to measure SM, tensor and DRAM activity
      */
-    public static GpuSource ofThisHost(List<ProcessKindRule> rules, boolean withActivity) {
+    public static GpuSource ofThisHost(Path data, List<ProcessKindRule> rules, boolean withActivity) {
+        PendingResets resets = PendingResets.ofThisHost(data);
         GpuSource all = new HostGpus(Arrays.stream(values())
-                .map(vendor -> vendor.gpus(vendor.source.open(withActivity), SysfsPcie.PCI_DEVICES))
+                .map(vendor -> vendor.gpus(vendor.source.open(resets, withActivity), SysfsPcie.PCI_DEVICES))
                 .toList());
         return StuckLoad.ofThisHost(
                 new ProcessClassifier(new LinkComparison(new PlausibleReadings(all)), LinuxProcess.PROC, rules));
@@ -167,7 +171,7 @@ public enum GpuVendor {
                 ? List.of()
                 : Arrays.stream(values())
                         .filter(vendor -> vendor != NVIDIA)
-                        .flatMap(vendor -> vendor.source.open(false).sample().gpus().stream())
+                        .flatMap(vendor -> vendor.source.open(PendingResets.inMemory(), false).sample().gpus().stream())
                         .map(Gpu::model)
                         .toList();
     }

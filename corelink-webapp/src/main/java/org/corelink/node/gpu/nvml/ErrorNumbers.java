@@ -49,8 +49,10 @@ final class ErrorNumbers {
         return count;
     }
 
-    /** Whether the GPU must be reset after one of them. CoreLink does not run while somebody resets a GPU. */
-    boolean needsReset() {
-        return needsReset;
+    /** Whether an error that needs a reset has occurred since the last call. */
+    boolean takeNeedsReset() {
+        boolean result = needsReset;
+        needsReset = false;
+        return result;
     }
 }

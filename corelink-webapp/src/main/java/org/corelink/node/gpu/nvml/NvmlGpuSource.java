@@ -62,6 +62,7 @@ public final class NvmlGpuSource implements GpuSource {
     private final NvmlXids xids;
     private final NvmlTopology topology;
     private final GpuSurroundings surroundings;
+    private final PendingResets resets;
     private final KnownCards cards = new KnownCards();
     private final Map<Long, GpuInventory> known = new HashMap<>();
 
@@ -81,7 +82,13 @@ public final class NvmlGpuSource implements GpuSource {
     private @Nullable String driver;
     private @Nullable String cuda;
 
-    NvmlGpuSource(NvmlLibrary library, GpuSurroundings surroundings, Path devices, boolean withActivity) {
+    NvmlGpuSource(
+            NvmlLibrary library,
+            GpuSurroundings surroundings,
+            PendingResets resets,
+            Path devices,
+            boolean withActivity) {
+        this.resets = resets;
         this.library = library;
         this.devices = devices;
         this.surroundings = surroundings;
@@ -95,12 +102,13 @@ public final class NvmlGpuSource implements GpuSource {
     }
 
     /** The source for this node: {@code libnvidia-ml.so.1} where a driver installs it. */
-    public static Candidate ofThisHost(GpuSurroundings surroundings, boolean withActivity) {
-        return of(LIBRARIES, surroundings, withActivity);
+    public static Candidate ofThisHost(GpuSurroundings surroundings, PendingResets resets, boolean withActivity) {
+        return of(LIBRARIES, surroundings, resets, withActivity);
     }
 
     /** The source behind the first of these libraries that can be loaded, each given by its name or path. */
-    public static Candidate of(List<Path> libraries, GpuSurroundings surroundings, boolean withActivity) {
+    static Candidate of(
+            List<Path> libraries, GpuSurroundings surroundings, PendingResets resets, boolean withActivity) {
         return new Candidate(
                 NAME,
                 () -> libraries.stream()
@@ -108,7 +116,8 @@ public final class NvmlGpuSource implements GpuSource {
                         .flatMap(Optional::stream)
                         .findFirst()
                         .<Opening>map(loaded -> new Opening.Ready(
-                                new NvmlGpuSource(loaded, surroundings, DEVICES, withActivity), LIBRARY + " is loaded"))
+                                new NvmlGpuSource(loaded, surroundings, resets, DEVICES, withActivity),
+                                LIBRARY + " is loaded"))
                         .orElseGet(() -> new Opening.Missing(LIBRARY + " can't be loaded")));
     }
 
@@ -208,20 +217,10 @@ public final class NvmlGpuSource implements GpuSource {
     /** Drivers before 565 give no advice, so that of their errors applies. */
     private Gpu withAdvice(Gpu gpu, long device) {
         ErrorNumbers errors = xids.of(nameOf(gpu.inventory()));
-        return ((errors != null && errors.needsReset()) || hasFormerMemoryError(gpu))
-                        && NvmlErrors.advice(reader, device).isEmpty()
+        boolean needsReset = resets.update(gpu, errors != null && errors.takeNeedsReset());
+        return needsReset && NvmlErrors.advice(reader, device).isEmpty()
                 ? gpu.with(GpuMetric.RECOVERY_ACTION, NvmlErrors.RESET)
                 : gpu;
-    }
-
-    /** A reset sets the number of errors to 0. */
-    private boolean hasFormerMemoryError(Gpu gpu) {
-        Integer errors = gpu.reading().value(GpuMetric.UNCORRECTED_ERRORS);
-        String busId = gpu.inventory().identity().busId();
-        return errors != null
-                && errors > 0
-                && busId != null
-                && surroundings.hadMemoryError().test(busId);
     }
 
     /** A card that is lost has its last error number still, which explains the loss. */

@@ -22,41 +22,29 @@ import org.jspecify.annotations.Nullable;
  * @param allProcessesVisible whether the driver reports the processes of the whole host
  * @param cards bus ids, as the kernel writes them, of the cards that the driver has; empty where unknown
  * @param isReleased whether a card, given by its bus id, is there and the driver has been made to let go of it
- * @param hadMemoryError whether a card, given by its bus id, had an uncorrected memory error since the start of the host
  */
 public record GpuSurroundings(
         Function<String, PciePath> pcie,
         LongFunction<GpuProcess.Owner> owners,
         boolean allProcessesVisible,
         Supplier<Set<String>> cards,
-        Predicate<String> isReleased,
-        Predicate<String> hadMemoryError) {
+        Predicate<String> isReleased) {
     /** Those of this node, for the GPUs of a driver in the kernel. */
     public static GpuSurroundings ofThisHost(String driver) {
         SysfsPcie sysfs = new SysfsPcie(SysfsPcie.PCI_DEVICES, driver);
         Path proc = LinuxProcess.PROC;
         return new GpuSurroundings(
-                sysfs::path,
-                new ProcOwners(proc)::owner,
-                PidNamespace.isOfHost(proc),
-                sysfs::cards,
-                sysfs::isReleased,
-                new LoggedXids()::hadMemoryError);
+                sysfs::path, new ProcOwners(proc)::owner, PidNamespace.isOfHost(proc), sysfs::cards, sysfs::isReleased);
     }
 
     /** Those from sysfs and {@code owners}. */
     public static GpuSurroundings of(SysfsPcie sysfs, LongFunction<GpuProcess.Owner> owners) {
-        return new GpuSurroundings(sysfs::path, owners, true, sysfs::cards, sysfs::isReleased, busId -> false);
+        return new GpuSurroundings(sysfs::path, owners, true, sysfs::cards, sysfs::isReleased);
     }
 
     public static GpuSurroundings unknown() {
         return new GpuSurroundings(
-                busId -> new PciePath(List.of()),
-                pid -> GpuProcess.Owner.UNKNOWN,
-                true,
-                Set::of,
-                busId -> false,
-                busId -> false);
+                busId -> new PciePath(List.of()), pid -> GpuProcess.Owner.UNKNOWN, true, Set::of, busId -> false);
     }
 
     /**

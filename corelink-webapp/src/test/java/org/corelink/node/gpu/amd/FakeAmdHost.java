@@ -46,8 +46,8 @@ final class FakeAmdHost {
         GpuSurroundings host = GpuSurroundings.of(
                 new SysfsPcie(pci.devices(), "amdgpu"),
                 pid -> GpuProcess.Owner.ofProgram("lisa", pid == 1_200 ? "Xorg" : "p" + pid, null));
-        GpuSurroundings surroundings = new GpuSurroundings(
-                host.pcie(), host.owners(), seesAll, host.cards(), host.isReleased(), host.hadMemoryError());
+        GpuSurroundings surroundings =
+                new GpuSurroundings(host.pcie(), host.owners(), seesAll, host.cards(), host.isReleased());
         return new AmdGpuSource(
                 sys, proc, new AmdNames(List.of(root.resolve("amdgpu.ids"))), surroundings, () -> nanos);
     }

@@ -50,6 +50,7 @@ class DeviceFilesTest {
         NvmlGpuSource source = new NvmlGpuSource(
                 NvmlLibrary.load(nvml.library()).orElseThrow(),
                 GpuSurroundings.unknown(),
+                PendingResets.inMemory(),
                 folder.resolve("dev"),
                 false);
         for (int i = 0; i < 2 * NvmlGpuSource.SAMPLES_PER_OPENING; i++) {

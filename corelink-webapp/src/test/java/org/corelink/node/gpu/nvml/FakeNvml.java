@@ -81,7 +81,11 @@ public final class FakeNvml {
     }
 
     GpuSource open(GpuSurroundings surroundings, boolean withActivity) {
-        return switch (NvmlGpuSource.of(List.of(library()), surroundings, withActivity)
+        return open(surroundings, PendingResets.inMemory(), withActivity);
+    }
+
+    GpuSource open(GpuSurroundings surroundings, PendingResets resets, boolean withActivity) {
+        return switch (NvmlGpuSource.of(List.of(library()), surroundings, resets, withActivity)
                 .open()
                 .get()) {
             case Opening.Ready ready -> ready.source();

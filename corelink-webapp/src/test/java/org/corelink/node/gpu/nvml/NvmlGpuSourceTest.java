@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.corelink.node.gpu.FakeNode;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuCondition;
@@ -23,6 +24,7 @@ import org.corelink.node.gpu.GpuSample;
 import org.corelink.node.gpu.source.ChosenGpuSource.Opening;
 import org.corelink.node.gpu.source.GpuSource;
 import org.corelink.node.gpu.source.GpuSurroundings;
+import org.corelink.node.gpu.source.LoggedXids;
 import org.corelink.testing.Eventually;
 import org.corelink.testing.NeedsPrograms;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +56,11 @@ class NvmlGpuSourceTest {
 
     @Test
     void aNodeWithoutTheLibrarySaysSo() {
-        assertThat(NvmlGpuSource.of(List.of(Path.of("libnvidia-ml-absent.so.1")), NOTHING_ELSE, false)
+        assertThat(NvmlGpuSource.of(
+                                List.of(Path.of("libnvidia-ml-absent.so.1")),
+                                NOTHING_ELSE,
+                                PendingResets.inMemory(),
+                                false)
                         .open()
                         .get())
                 .isEqualTo(new Opening.Missing("libnvidia-ml.so.1 can't be loaded"));
@@ -63,13 +69,15 @@ class NvmlGpuSourceTest {
     @Test
     void aFileThatIsNoLibraryIsNotLoaded() throws IOException {
         Path text = Files.writeString(folder.resolve("text.so"), "not a library");
-        assertThat(NvmlGpuSource.of(List.of(text), NOTHING_ELSE, false).open().get())
+        assertThat(NvmlGpuSource.of(List.of(text), NOTHING_ELSE, PendingResets.inMemory(), false)
+                        .open()
+                        .get())
                 .isInstanceOf(Opening.Missing.class);
     }
 
     @Test
     void aLibraryThatIsAnotherOneIsNotUsed() {
-        assertThat(NvmlGpuSource.of(List.of(Path.of("libc.so.6")), NOTHING_ELSE, false)
+        assertThat(NvmlGpuSource.of(List.of(Path.of("libc.so.6")), NOTHING_ELSE, PendingResets.inMemory(), false)
                         .open()
                         .get())
                 .isInstanceOf(Opening.Missing.class);
@@ -211,17 +219,36 @@ class NvmlGpuSourceTest {
     /** The driver is older than 565, and the error older than this console. A reset sets the number of errors to 0. */
     @Test
     void memoryErrorNeedsAResetUntilItsNumberIsZero() throws IOException {
-        GpuSurroundings failed = new GpuSurroundings(
-                NOTHING_ELSE.pcie(),
-                NOTHING_ELSE.owners(),
-                true,
-                NOTHING_ELSE.cards(),
-                NOTHING_ELSE.isReleased(),
-                busId -> !busId.equals("00000000:10:00.0"));
+        String log = "NVRM: Xid (PCI:0000:%s:00): 48, pid=1\n";
+        PendingResets failed =
+                new PendingResets("boot", "", _ -> {}, () -> new LoggedXids(log.formatted("18") + log.formatted("20")));
         nvml.show(node.set(0, "ecc.volatile.uncorrected", 1).set(1, "ecc.volatile.uncorrected", 1));
-        assertThat(nvml.open(failed).sample().gpus())
+        assertThat(nvml.open(NOTHING_ELSE, failed, false).sample().gpus())
                 .extracting(gpu -> gpu.reading().value(GpuMetric.RECOVERY_ACTION))
                 .containsExactly(null, 1, null);
+    }
+
+    @Test
+    void faultOutlivesTheServerUnlessTheDriverGivesItsOwnAdvice() throws IOException {
+        StringBuilder file = new StringBuilder();
+        Supplier<GpuSource> start = () -> nvml.open(
+                NOTHING_ELSE,
+                new PendingResets(
+                        "boot",
+                        file.toString(),
+                        text -> file.replace(0, file.length(), text),
+                        () -> new LoggedXids("")),
+                false);
+        GpuSource first = start.get();
+        first.sample();
+        nvml.show(node.set(0, "xid", 31).set(1, "xid", 119).set(2, "xid", 119).set(2, "recovery", 0));
+        first.sample();
+        assertThat(start.get().sample().gpus())
+                .extracting(gpu -> gpu.reading().value(GpuMetric.RECOVERY_ACTION))
+                .containsExactly(null, 1, null);
+        nvml.show(node.set(1, "energy", 0));
+        assertThat(start.get().sample().gpus().get(1).reading().value(GpuMetric.RECOVERY_ACTION))
+                .isNull();
     }
 
     /** Drivers since 610 advise further actions. */
@@ -397,12 +424,7 @@ class NvmlGpuSourceTest {
     @Test
     void desktopInAContainerDoesNotProveThatThereIsNoJob() throws IOException {
         GpuSurroundings container = new GpuSurroundings(
-                NOTHING_ELSE.pcie(),
-                NOTHING_ELSE.owners(),
-                false,
-                NOTHING_ELSE.cards(),
-                NOTHING_ELSE.isReleased(),
-                NOTHING_ELSE.hadMemoryError());
+                NOTHING_ELSE.pcie(), NOTHING_ELSE.owners(), false, NOTHING_ELSE.cards(), NOTHING_ELSE.isReleased());
         List<Gpu> gpus = nvml.show(node.set(0, "process.0", "7 G 1048576"))
                 .open(container)
                 .sample()

@@ -12,6 +12,7 @@ import java.util.Locale;
 import org.corelink.node.gpu.FakeNode;
 import org.corelink.node.gpu.nvml.FakeNvml;
 import org.corelink.node.gpu.nvml.NvmlGpuSource;
+import org.corelink.node.gpu.nvml.PendingResets;
 import org.corelink.node.gpu.smi.FakeNvidiaSmi;
 import org.corelink.node.gpu.smi.NvidiaSmiGpuSource;
 import org.corelink.node.gpu.smi.NvidiaSmiProcess;
@@ -43,7 +44,9 @@ final class GpuSampleCost {
 
     private static void measureThisNode() {
         GpuSurroundings surroundings = GpuSurroundings.ofThisHost("nvidia");
-        if (NvmlGpuSource.ofThisHost(surroundings, false).open().get()
+        if (NvmlGpuSource.ofThisHost(surroundings, PendingResets.inMemory(), false)
+                        .open()
+                        .get()
                 instanceof Opening.Ready(GpuSource nvml, String _)) {
             measure("NVML", nvml.sample().gpus().size(), nvml, 200);
         }
