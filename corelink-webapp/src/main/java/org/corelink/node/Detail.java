@@ -76,6 +76,12 @@ public sealed interface Detail {
     /** A GPU with fewer PCIe lanes or NVLinks than it should have. */
     record NarrowLink(int count, int expected) implements Detail {}
 
+    /** A GPU under load whose SM clock is far below that of its equals. */
+    record SlowClock(int mhz, int expectedMhz) implements Detail {}
+
+    /** The same for its PCIe generation. */
+    record SlowPcie(int generation, int expectedGeneration) implements Detail {}
+
     record SlowPorts(List<SlowPort> ports) implements Detail {
         public SlowPorts {
             ports = List.copyOf(ports);

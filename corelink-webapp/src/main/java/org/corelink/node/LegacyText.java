@@ -505,7 +505,13 @@ public final class LegacyText {
             case Detail.RejectedPackets(RejectReason reason) -> writeRejection(reason);
             case Detail.RemovedByAdmin _ -> REMOVED;
             // No release stores these.
-            case Detail.Updates _, Detail.CpuOffload _, Detail.Outlier _, Detail.StrayJob _, Detail.FailingJobs _ -> "";
+            case Detail.SlowClock _,
+                    Detail.SlowPcie _,
+                    Detail.Updates _,
+                    Detail.CpuOffload _,
+                    Detail.Outlier _,
+                    Detail.StrayJob _,
+                    Detail.FailingJobs _ -> "";
         };
     }
 

@@ -61,6 +61,8 @@ public final class DetailExamples {
                             new Detail.Inodes("/data", 1),
                             new Detail.MountPoints(List.of("/data", "/scratch")),
                             new Detail.NarrowLink(4, 16),
+                            new Detail.SlowClock(702, 2_398),
+                            new Detail.SlowPcie(1, 5),
                             new Detail.HungMounts(List.of(new HangingMount("/home", "nas:/home"))),
                             new Detail.SlowPorts(List.of(
                                     new Detail.SlowPort("eth0", 2_500, 25_000), new Detail.SlowPort("mlx5_0/1", 0, 0))),

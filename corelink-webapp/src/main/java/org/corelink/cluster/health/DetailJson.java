@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Details as JSON, for the API and for stored events. The field {@code type} says which other fields there are. */
 public final class DetailJson {
+    private static final long HERTZ_PER_MHZ = 1_000_000;
     private static final long BITS_PER_MBIT = 1_000_000;
 
     private DetailJson() {}
@@ -76,6 +77,14 @@ public final class DetailJson {
                         json.text("type", "mount-points").texts("mountPoints", mounts);
                     case Detail.NarrowLink(int count, int expected) ->
                         json.text("type", "narrow-link").number("count", count).number("expected", expected);
+                    case Detail.SlowClock(int mhz, int expected) ->
+                        json.text("type", "slow-clock")
+                                .number("hertz", mhz * HERTZ_PER_MHZ)
+                                .number("expectedHertz", expected * HERTZ_PER_MHZ);
+                    case Detail.SlowPcie(int generation, int expected) ->
+                        json.text("type", "slow-pcie")
+                                .number("generation", generation)
+                                .number("expectedGeneration", expected);
                     case Detail.SlowPorts(List<Detail.SlowPort> ports) ->
                         json.text("type", "slow-ports")
                                 .objects(
@@ -223,6 +232,8 @@ public final class DetailJson {
                         .toList());
             case "mount-points" -> new Detail.MountPoints(json.list("mountPoints", String.class));
             case "narrow-link" -> new Detail.NarrowLink(number(json, "count"), number(json, "expected"));
+            case "slow-clock" -> new Detail.SlowClock(mhz(json, "hertz"), mhz(json, "expectedHertz"));
+            case "slow-pcie" -> new Detail.SlowPcie(number(json, "generation"), number(json, "expectedGeneration"));
             case "slow-ports" ->
                 new Detail.SlowPorts(json.list("ports", JsonObject.class).stream()
                         .map(port -> new Detail.SlowPort(
@@ -333,6 +344,10 @@ public final class DetailJson {
 
     private static int number(JsonObject json, String name) {
         return (int) json.requiredNumber(name);
+    }
+
+    private static int mhz(JsonObject json, String name) {
+        return (int) (json.requiredNumber(name) / HERTZ_PER_MHZ);
     }
 
     private static int mbit(JsonObject json, String name) {

@@ -127,6 +127,8 @@ public final class DetailText {
             case Detail.MountPoints(List<String> mounts) ->
                 Map.of("mounts", String.join(", ", mounts), "n", mounts.size());
             case Detail.NarrowLink(int count, int expected) -> Map.of("n", count, "expected", expected);
+            case Detail.SlowClock(int mhz, int expected) -> Map.of("n", mhz, "expected", expected);
+            case Detail.SlowPcie(int generation, int expected) -> Map.of("n", generation, "expected", expected);
             case Detail.SlowPorts(List<Detail.SlowPort> ports) ->
                 Map.of(
                         "ports", joined(ports, port -> port(port, "")),

@@ -28,6 +28,7 @@ public final class Differences implements Feature {
 
     private final Course course;
     private final StateFile file;
+    private final SlowGpus slowGpus = new SlowGpus();
     private volatile Set<String> accepted;
     private volatile List<Difference> differences = List.of();
     private long lookedNanos;
@@ -67,6 +68,7 @@ public final class Differences implements Feature {
     public void look(ClusterView view, Moment now) {
         if (lookedNanos == 0 || now.nanos() - lookedNanos >= STEP) {
             lookedNanos = now.nanos();
+            slowGpus.update(view);
             differences = Stream.concat(EqualCards.differences(view, course), UsualValues.differences(view))
                     .sorted(Comparator.comparing(Difference::trait).thenComparing(Difference::host))
                     .toList();
@@ -95,9 +97,10 @@ public final class Differences implements Feature {
 
     @Override
     public Stream<FoundProblem> problems() {
-        return differences().stream()
+        Stream<FoundProblem> outliers = differences().stream()
                 .filter(difference -> difference.trait().isMeasured() && !difference.accepted())
                 .map(Differences::problem);
+        return Stream.concat(outliers, slowGpus.problems());
     }
 
     private static FoundProblem problem(Difference card) {

@@ -37,6 +37,8 @@ class ProblemTextTest {
             Map.entry(Detail.HungMounts.class, "mount"),
             Map.entry(Detail.MountPoints.class, "read-only"),
             Map.entry(Detail.NarrowLink.class, "pcie-lanes"),
+            Map.entry(Detail.SlowClock.class, "slow-gpu"),
+            Map.entry(Detail.SlowPcie.class, "slow-pcie"),
             Map.entry(Detail.SlowPorts.class, "link"),
             Map.entry(Detail.Updates.class, "restart-due"),
             Map.entry(Detail.CpuOffload.class, "model-on-cpu"),
