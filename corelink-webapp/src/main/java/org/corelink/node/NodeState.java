@@ -261,12 +261,19 @@ public record NodeState(
         return jobTitles.stream().filter(title -> title.gpus().contains(gpu));
     }
 
-    /** A sentence on why it has no GPU, and one on what to try instead. */
+    /** A sentence on why it has no GPU, and one on what to do. */
     public String explainMissingGpus() {
+        if (GpuSample.DRIVER_REPLACED.equals(gpuProblem)) {
+            return "The GPU driver was updated. To reboot once the running jobs finish: corelink may-restart --wait"
+                    + " 12h && sudo systemctl reboot";
+        }
         String reason = gpuProblem == null || gpuProblem.equals(GpuSample.NO_DEVICE)
                 ? "no NVIDIA or AMD GPU on the PCI bus"
                 : gpuProblem;
-        return "Reason: " + reason.replaceFirst("[.]$", "") + ". To try CoreLink with pretend GPUs, run: corelink demo";
+        String advice = hasGpuTrouble()
+                ? "Check that the GPU driver is installed and loaded."
+                : "To try CoreLink with pretend GPUs, run: corelink demo";
+        return "Reason: " + reason.replaceFirst("[.]$", "") + ". " + advice;
     }
 
     /** For how long a process of this node has been running; null if that is unknown. */

@@ -137,7 +137,7 @@ record Features(List<Feature> all) {
                         new NodesFeature(console),
                         new Displays(console),
                         new Events(console, config.data()),
-                        new Sleep(console, config.data()),
+                        new Sleep(console, config.data(), config.settings().processKinds()),
                         LocalWiring.terminal(console, config),
                         new Find(console),
                         new Manual())

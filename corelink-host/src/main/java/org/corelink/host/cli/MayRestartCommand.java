@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -17,10 +18,14 @@ import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.IdleCheck;
 import org.corelink.host.terminal.RestartCheck;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.node.gpu.source.GpuOpeners;
+import org.corelink.node.gpu.source.ProcessKindRule;
 import org.corelink.node.label.RestartNotice;
+import org.corelink.node.linux.ProcessTable;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.linux.Uptime;
 import org.corelink.shared.JsonFields;
+import org.corelink.shared.files.SettingsFile.SettingsException;
 import org.corelink.shared.text.TypedDuration;
 import org.corelink.ui.table.StyledLine;
 import org.jspecify.annotations.Nullable;
@@ -82,13 +87,26 @@ final class MayRestartCommand extends HostCommand {
         try (var _ = source.client()) {
             Path data = access.dataDirectory(port.number);
             Path root = Path.of("/");
+            CurrentUse host = new CurrentUse(root, context.runner());
+            GpuOpeners openers = new GpuOpeners(ProcessTable.OF_HOST, processKinds(context.settings()));
             Optional<IdleCheck> check = idleTime()
                     .map(time -> new IdleCheck(
                             time,
-                            new CurrentUse(root, context.runner()),
+                            host,
                             new WakeOnLanSetting(root, context.runner()),
                             isFlagForm ? Optional.of(warnOnce(terminal)) : Optional.empty()));
-            return run(terminal, new Question(source, data, check), last);
+            return run(terminal, new Question(source, data, openers, host, check), last);
+        }
+    }
+
+    private static List<ProcessKindRule> processKinds(Settings settings) throws SettingsException {
+        try {
+            return settings.of("process-kind").stream()
+                    .flatMap(setting -> setting.values().stream())
+                    .map(value -> ProcessKindRule.parse(value.text()))
+                    .toList();
+        } catch (IllegalArgumentException e) {
+            throw new SettingsException("Invalid setting process-kind: " + e.getMessage());
         }
     }
 
@@ -108,9 +126,13 @@ final class MayRestartCommand extends HostCommand {
      * @param data the data folder of the console
      * @param idle empty if only the present use counts
      */
-    private record Question(ClusterSource source, Path data, Optional<IdleCheck> idle) {
+    private record Question(
+            ClusterSource source, Path data, GpuOpeners openers, CurrentUse host, Optional<IdleCheck> idle) {
         private Optional<String> use(RestartCheck check) throws ConsoleException, InterruptedException {
             Optional<String> use = check.use();
+            if (use.isEmpty()) {
+                use = check.hostUse(openers, host);
+            }
             return use.isPresent() || idle.isEmpty() ? use : idle.get().use(source, Instant.now());
         }
     }

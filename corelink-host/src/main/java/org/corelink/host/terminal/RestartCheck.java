@@ -5,44 +5,52 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.search.RowSelection;
+import org.corelink.feature.maintenance.CurrentUse;
+import org.corelink.feature.maintenance.HostUse.Kind;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.job.list.JobListJson;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.GpuSample;
+import org.corelink.node.gpu.source.GpuOpeners;
 import org.corelink.node.label.RestartNotice;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonObject;
 
 /**
- * Decides whether a node may restart: its GPUs are neither used nor reserved, no queued job would be lost, and no other node restarts.
+ * Decides whether a node may restart: its GPUs are neither used nor reserved, no job runs on it, no queued job would be lost, and no other
+ * node restarts. GPUs that can't be read aren't taken for unused: the host's processes decide instead.
  *
  * @param node this node, as the API has it
  * @param rows of the whole cluster, with their labels
- * @param queued the queued jobs of the whole cluster
+ * @param jobs the unfinished jobs and the reservations of the whole cluster
  */
-public record RestartCheck(JsonObject node, List<JsonObject> rows, List<JsonObject> queued) {
+public record RestartCheck(JsonObject node, List<JsonObject> rows, List<JsonObject> jobs) {
     private static final Map<String, String> COLUMNS = Map.of(RowSelection.COLUMNS, "node");
 
     public RestartCheck {
         rows = List.copyOf(rows);
-        queued = List.copyOf(queued);
+        jobs = List.copyOf(jobs);
     }
 
     public static RestartCheck of(ClusterSource source) throws ConsoleException, InterruptedException {
         JsonObject node = source.node();
-        return new RestartCheck(node, rows(source), queued(source));
+        return new RestartCheck(node, rows(source), jobs(source));
     }
 
     private static List<JsonObject> rows(ClusterSource source) throws ConsoleException, InterruptedException {
         return source.object(ClusterSource.ROWS, COLUMNS).list("rows", JsonObject.class);
     }
 
-    private static List<JsonObject> queued(ClusterSource source) throws ConsoleException, InterruptedException {
-        return source.objectIfKnown(JobListJson.PATH, Map.of("q", "queued"))
+    private static List<JsonObject> jobs(ClusterSource source) throws ConsoleException, InterruptedException {
+        return source.objectIfKnown(
+                        JobListJson.PATH, Map.of("q", "queued or running or stalled or allocated or reserved"))
                 .map(list -> list.list("jobs", JsonObject.class))
                 .orElse(List.of());
     }
@@ -59,14 +67,58 @@ public record RestartCheck(JsonObject node, List<JsonObject> rows, List<JsonObje
         return node.list("gpus", JsonObject.class).stream()
                 .flatMap(gpu -> blockers(gpu).reason().map(reason -> describe(gpu, reason)).stream())
                 .findFirst()
+                .or(this::activeJob)
                 .or(this::lostJobs);
     }
 
+    /** Why the processes of the host do not allow a restart; empty if they do. */
+    public Optional<String> hostUse(GpuOpeners openers, CurrentUse host) throws InterruptedException {
+        List<JsonObject> gpus = node.list("gpus", JsonObject.class);
+        boolean isUnreadable = GpuSample.mayHideGpus(node.text("gpuProblem").orElse(null), !gpus.isEmpty())
+                || gpus.stream().anyMatch(gpu -> availability(gpu).has(Reason.NO_DATA));
+        Set<Long> listed = gpus.stream()
+                .flatMap(gpu -> gpu.list("processes", JsonObject.class).stream())
+                .flatMap(process -> process.number("pid").stream())
+                .collect(Collectors.toSet());
+        Optional<String> work = openers.findWork(listed, !isUnreadable).map(process -> process + " has a GPU open");
+        if (work.isPresent() || !isUnreadable) {
+            return work;
+        }
+        if (!openers.isComplete()) {
+            return Optional.of("its GPUs can't be read, and other users' processes are hidden. Run this command as"
+                    + " root on the host");
+        }
+        return host.slurmJobs().stream()
+                .findFirst()
+                .map(use ->
+                        "its GPUs can't be read, and " + use.details() + (use.kind() == Kind.JOB ? " is running" : ""));
+    }
+
+    private Stream<JsonObject> ownJobs() {
+        return jobs.stream()
+                .filter(job -> job.list("nodes", JsonObject.class).stream()
+                        .anyMatch(place -> place.requiredText("node").equals(self())));
+    }
+
+    /** The list of jobs also has those whose GPUs aren't listed. */
+    private Optional<String> activeJob() {
+        return ownJobs().flatMap(job -> describeActive(job).stream()).findFirst();
+    }
+
+    private static Optional<String> describeActive(JsonObject job) {
+        String user = job.text("user").filter(name -> !name.isEmpty()).orElse("a user");
+        String id = job.text("shortId").map(text -> " " + text).orElse("").stripTrailing();
+        boolean isPlanned = job.text("start").isPresent();
+        return switch (job.text("state").orElse("")) {
+            case "running", "stalled", "allocated" -> Optional.of(user + "'s job" + id + " is running");
+            case "reserved" -> isPlanned ? Optional.empty() : Optional.of("its GPUs are reserved for " + user);
+            default -> Optional.empty();
+        };
+    }
+
     private Optional<String> lostJobs() {
-        List<String> ids = queued.stream()
-                .filter(job -> job.flag("lostInReboot")
-                        && job.list("nodes", JsonObject.class).stream()
-                                .anyMatch(place -> place.requiredText("node").equals(self())))
+        List<String> ids = ownJobs()
+                .filter(job -> job.flag("lostInReboot"))
                 .flatMap(job -> job.text("shortId").stream())
                 .toList();
         return ids.stream()
@@ -75,10 +127,8 @@ public record RestartCheck(JsonObject node, List<JsonObject> rows, List<JsonObje
                         + (ids.size() == 1 ? "" : " and " + (ids.size() - 1) + " more"));
     }
 
-    /** A reboot is the usual cure for a fault, so a fault does not prevent it, and neither do the metrics that it has taken away. */
     private static Availability blockers(JsonObject gpu) {
-        Availability found = availability(gpu).without(Reason.MAINTENANCE, Reason.UNUSABLE);
-        return found.has(Reason.FAULT) ? found.without(Reason.FAULT, Reason.NO_DATA) : found;
+        return availability(gpu).without(Reason.MAINTENANCE, Reason.UNUSABLE).withoutFault();
     }
 
     /** A server of another release can give no reasons, or unknown ones. */

@@ -105,16 +105,15 @@ class RunnerUnitIT {
 
     @Test
     void upgradeAndNeedrestartLeaveTheRunnerAlone() throws IOException {
-        host.install("needrestart");
-        // needrestart dies of SIGPIPE if a script that notifies users exits before it has read its input.
-        host.write("/etc/needrestart/conf.d/quiet.conf", "$nrconf{sendnotify} = 0;\n");
+        Needrestart needrestart = Needrestart.install(host);
         String first = host.runAs("anna", "corelink run -d -n 4 sh -c 'until [ -e stop ]; do sleep 0.2; done; exit 9'");
         String second = host.runAs("anna", "corelink run -d true");
         String runner = runner();
 
         host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
         // As after an upgrade of Bash.
-        host.run("cp -p /bin/bash /bin/bash.new; mv /bin/bash.new /bin/bash; needrestart -l -r a");
+        host.run("cp -p /bin/bash /bin/bash.new; mv /bin/bash.new /bin/bash");
+        needrestart.run();
 
         assertThat(runner()).isEqualTo(runner).isNotEqualTo("0");
         await(() -> assertThat(host.runAs("anna", "touch stop; corelink wait " + second))

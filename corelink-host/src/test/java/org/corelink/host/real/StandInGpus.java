@@ -53,6 +53,16 @@ final class StandInGpus {
         save();
     }
 
+    /** Replaces the library, as a package does. Running processes keep the old one, and new ones get a version mismatch. */
+    void updateDriver() throws IOException {
+        host.run("""
+            cd %s
+            printf 'driver 580.105.08\\ninit !18\\n' >updated
+            sed 's/"machine"/"updated"/' nvml.c | gcc -x c -shared -fPIC -Wl,-soname,libnvidia-ml.so.1 -o new.so - -ldl
+            mv new.so libnvidia-ml.so.1
+            """.formatted(DIRECTORY));
+    }
+
     String uuid(int gpu) {
         return "GPU-%08x-0000-4000-8000-%012x".formatted(host.name().hashCode(), gpu);
     }

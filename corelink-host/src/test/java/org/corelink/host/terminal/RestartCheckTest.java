@@ -2,11 +2,19 @@ package org.corelink.host.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.corelink.feature.maintenance.CurrentUse;
+import org.corelink.node.exec.ProgramResult;
+import org.corelink.node.gpu.GpuSample;
+import org.corelink.node.gpu.source.GpuOpeners;
+import org.corelink.node.linux.ProcessTable;
 import org.corelink.shared.JsonObject;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class RestartCheckTest {
     private static final Instant NOW = Instant.parse("2026-12-20T12:00:00Z");
@@ -65,6 +73,58 @@ class RestartCheckTest {
         assertThat(Stream.of("process", "job", "unidentified-job", "unlisted-memory", "unlisted-load", "recent-use"))
                 .allSatisfy(reason ->
                         assertThat(useFor("'fault', '" + reason + "'")).startsWith("GPU 2 is "));
+    }
+
+    private static RestartCheck withoutGpus(String problem, String... jobs) {
+        return new RestartCheck(
+                JsonObject.read("{\"id\": \"a\", \"gpus\": [], \"gpuProblem\": \"" + problem + "\"}"),
+                List.of(),
+                Stream.of(jobs)
+                        .map(job -> JsonObject.read(job.replace('\'', '"')))
+                        .toList());
+    }
+
+    private static String useWithJob(String node, String fields) {
+        String job = "{'user': 'anna', 'shortId': 'a/1', 'nodes': [{'node': '" + node + "'}], " + fields + "}";
+        return withoutGpus(GpuSample.DRIVER_REPLACED, job).use().orElse("");
+    }
+
+    @Test
+    void jobsAndReservationsCountWithoutTheirGpus() {
+        assertThat(Stream.of("running", "stalled", "allocated"))
+                .allSatisfy(state ->
+                        assertThat(useWithJob("a", "'state': '" + state + "'")).isEqualTo("anna's job a/1 is running"));
+        assertThat(useWithJob("a", "'state': 'reserved'")).isEqualTo("its GPUs are reserved for anna");
+        assertThat(useWithJob("a", "'state': 'reserved', 'start': '2027-01-01T00:00:00Z'"))
+                .isEmpty();
+        assertThat(useWithJob("a", "'state': 'queued'")).isEmpty();
+        assertThat(useWithJob("b", "'state': 'running'")).isEmpty();
+    }
+
+    @Test
+    void processesDecideAboutUnreadableGpusAndHiddenOnesAreNotIdle(@TempDir Path root) throws Exception {
+        GpuOpeners openers = new GpuOpeners(ProcessTable.under(root), List.of());
+        CurrentUse host = new CurrentUse(root, (command, _) -> new ProgramResult.Ended(command, 127, "", ""));
+        RestartCheck lost = new RestartCheck(
+                JsonObject.read("{\"gpus\": [{\"availabilityReasons\": [\"fault\", \"no-data\"]}]}"),
+                List.of(),
+                List.of());
+        List<RestartCheck> unreadable =
+                List.of(lost, withoutGpus(GpuSample.DRIVER_REPLACED), withoutGpus("nvidia-smi is not installed"));
+        assertThat(withoutGpus(GpuSample.NO_DEVICE).hostUse(openers, host)).isEmpty();
+        for (RestartCheck check : unreadable) {
+            assertThat(check.hostUse(openers, host).orElseThrow()).contains("processes are hidden");
+        }
+        Files.createSymbolicLink(
+                Files.createDirectories(root.resolve("proc/1/fd")).resolve("0"), Path.of("/dev/null"));
+        for (RestartCheck check : unreadable) {
+            assertThat(check.hostUse(openers, host)).isEmpty();
+        }
+        Files.createSymbolicLink(
+                Files.createDirectories(root.resolve("proc/7/fd")).resolve("3"), Path.of("/dev/nvidia-uvm"));
+        for (RestartCheck check : unreadable) {
+            assertThat(check.hostUse(openers, host).orElseThrow()).endsWith("(PID 7) has a GPU open");
+        }
     }
 
     @Test

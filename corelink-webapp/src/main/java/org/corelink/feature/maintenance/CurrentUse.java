@@ -50,6 +50,11 @@ public final class CurrentUse {
                 .toList();
     }
 
+    /** The jobs that Slurm has on this node. */
+    public List<HostUse> slurmJobs() throws InterruptedException {
+        return slurm.jobs();
+    }
+
     /** The traces that users have left since {@code start}. */
     public List<HostUse> since(Instant start) {
         return Stream.of(

@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.corelink.cluster.NodeView;
-import org.corelink.node.gpu.FreeGpu;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.shared.files.StateFile;
 
 /**
- * Remembers when GPUs of this node were last used or reserved, also across restarts of the console. Unknown use counts as use. One thread
- * looks, any thread may ask.
+ * Remembers when GPUs of this node were last used or reserved, also across restarts of the console. Unknown use counts as use. For a
+ * faulty GPU, {@link UnreadableGpus} finds the use instead. One thread looks, any thread may ask.
  */
 final class GpuUse {
     /** Longest time without a look that is no use: an update restarts the console. */
@@ -56,7 +55,8 @@ final class GpuUse {
         List<Gpu> gpus = self.state().gpus();
         return !self.state().hasReadGpus()
                 || !self.state().host().reservations().reservations().isEmpty()
-                || !gpus.stream().allMatch(FreeGpu::isFree);
+                || !gpus.stream()
+                        .allMatch(gpu -> self.availability(gpu).withoutFault().isFree());
     }
 
     /** When GPUs were last used; empty before the first look. */

@@ -17,7 +17,10 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.node.HostReading;
+import org.corelink.node.gpu.source.GpuOpeners;
+import org.corelink.node.gpu.source.ProcessKindRule;
 import org.corelink.node.label.LabelWatch;
+import org.corelink.node.linux.ProcessTable;
 import org.corelink.node.machine.HardwareAddresses;
 import org.corelink.node.machine.WakeReading;
 import org.corelink.shared.Impure;
@@ -43,13 +46,16 @@ public final class Sleep implements Feature {
     private final WokenHosts woken;
     private final StoredAddresses stored;
     private final GpuUse use;
-    private final UseWatch hostUse = UseWatch.start(Path.of("/"));
+    private final UseWatch hostUse;
+    private final UnreadableGpus unreadableGpus;
     private final Waking waking;
     private Instant looked = Instant.MIN;
     private volatile WakeReading reading = WakeReading.UNKNOWN;
 
-    public Sleep(Console console, Path data) {
+    public Sleep(Console console, Path data, List<ProcessKindRule> rules) {
         this.console = console;
+        unreadableGpus = new UnreadableGpus(new GpuOpeners(ProcessTable.OF_HOST, rules), this::hasRunningJob);
+        hostUse = UseWatch.start(Path.of("/"), unreadableGpus);
         woken = new WokenHosts(data);
         stored = new StoredAddresses(data);
         use = new GpuUse(data);
@@ -83,6 +89,16 @@ public final class Sleep implements Feature {
                         part -> part.node().equals(self) && part.record().isQueued());
     }
 
+    private boolean hasRunningJob() {
+        NodeId self = console.get(NodeId.class);
+        return console
+                .get(JobTracker.class)
+                .records(Instant.now(), part -> part.node().equals(self))
+                .stream()
+                .map(JobPart::record)
+                .anyMatch(job -> !job.isQueued() && !job.isOver());
+    }
+
     @Override
     public List<Route> routes() {
         return List.of(Route.json(
@@ -114,7 +130,10 @@ public final class Sleep implements Feature {
 
     @Override
     public void look(ClusterView view, Moment now) {
-        view.self().ifPresent(self -> use.look(self, now.time()));
+        view.self().ifPresent(self -> {
+            use.look(self, now.time());
+            unreadableGpus.update(self);
+        });
         waking.look(view, now.time());
         if (!now.time().isBefore(looked.plus(STEP)) || now.time().isBefore(looked)) {
             looked = now.time();

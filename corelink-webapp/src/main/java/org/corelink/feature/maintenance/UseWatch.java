@@ -35,6 +35,7 @@ final class UseWatch implements AutoCloseable {
     private final Logind logind;
     private final UserProcesses processes;
     private final LoadMeter load;
+    private final UnreadableGpus gpus;
     private final TaskThread thread = new TaskThread("use-watch");
 
     /** The sessions that were read while they existed. */
@@ -44,15 +45,16 @@ final class UseWatch implements AutoCloseable {
     private @Nullable WatchKey registration;
     private volatile UseHistory history = UseHistory.startingAt(Instant.now());
 
-    private UseWatch(Path root) {
+    private UseWatch(Path root, UnreadableGpus gpus) {
+        this.gpus = gpus;
         logind = new Logind(root);
         processes = new UserProcesses(root);
         load = new LoadMeter(root, LOAD_WINDOW);
     }
 
     /** Starts to watch the host under {@code root}, which is {@code /} outside tests. */
-    static UseWatch start(Path root) {
-        UseWatch watch = new UseWatch(root);
+    static UseWatch start(Path root, UnreadableGpus gpus) {
+        UseWatch watch = new UseWatch(root, gpus);
         watch.thread.repeatAtRate(
                 "Checking whether this node is in use", Duration.ZERO, UseHistory.INTERVAL, watch::poll);
         return watch;
@@ -70,6 +72,7 @@ final class UseWatch implements AutoCloseable {
         // A host that is known to be in use is spared the most expensive part.
         if (uses.isEmpty()) {
             uses.addAll(processes.scan());
+            uses.addAll(gpus.poll());
         } else {
             processes.forget();
         }

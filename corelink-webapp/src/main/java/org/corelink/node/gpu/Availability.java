@@ -121,6 +121,11 @@ public record Availability(int mask) {
         return new Availability(mask & ~maskOf(reasons));
     }
 
+    /** Without a fault and the metrics that it has taken away. A reboot is the usual cure, so these must not prevent one. */
+    public Availability withoutFault() {
+        return has(Reason.FAULT) ? without(Reason.FAULT, Reason.NO_DATA) : this;
+    }
+
     /** Without the reasons that come from reservations and schedulers. */
     public Availability withoutReservations() {
         return without(Reason.JOB, Reason.RESERVED, Reason.UNIDENTIFIED_JOB);

@@ -46,6 +46,11 @@ public record GpuSample(List<Gpu> gpus, @Nullable String problem, Origin origin)
                         .orElse(null));
     }
 
+    /** Whether a node with this problem can have GPUs in use that it doesn't list. A server that outlives a driver update still lists all. */
+    public static boolean mayHideGpus(@Nullable String problem, boolean listsAny) {
+        return problem != null && !problem.equals(NO_DEVICE) && !(listsAny && problem.equals(DRIVER_REPLACED));
+    }
+
     /** The same sample, with that problem unless it has one of its own. */
     public GpuSample orProblem(@Nullable String other) {
         return problem == null ? new GpuSample(gpus, other, origin) : this;

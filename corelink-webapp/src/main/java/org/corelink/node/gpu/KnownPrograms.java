@@ -12,6 +12,12 @@ public final class KnownPrograms {
         nvidia-imex nvidia-topologyd nv-hostengine nv-fabricmanager dcgm-exporter
         """);
 
+    /** They keep GPUs open to read their metrics. The driver doesn't list them. */
+    private static final Set<String> MONITORS = words("""
+        nvidia-smi nvtop nvitop gpustat btop glances dcgmi nvidia_gpu_exporter nvidia-device-plugin gpu-feature-discovery netdata telegraf
+        beszel-agent slurmd amd-smi rocm-smi amdgpu_top
+        """);
+
     /** They encode video, so the driver can list them as compute processes. */
     private static final Set<String> REMOTE_DESKTOPS = words("""
         gnome-remote-desktop-daemon krdpserver krfb xrdp xvnc xtigervnc x11vnc x0vncserver wayvnc vncagent nxnode.bin nxagent nxcodec.bin
@@ -47,6 +53,10 @@ public final class KnownPrograms {
 
     public static boolean isService(String name) {
         return SERVICES.contains(name);
+    }
+
+    public static boolean isMonitor(String name) {
+        return MONITORS.contains(name);
     }
 
     public static boolean isRemoteDesktop(String name) {

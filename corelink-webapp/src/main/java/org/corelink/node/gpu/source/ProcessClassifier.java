@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.gpu.GpuReading;
@@ -28,7 +29,7 @@ public final class ProcessClassifier implements GpuSource {
 
     private final GpuSource source;
     private final Path proc;
-    private final List<Map.Entry<String, ProcessKind>> rules;
+    private final List<ProcessKindRule> rules;
     private Map<RunningProcess, History> known = Map.of();
 
     private record History(@Nullable String command, ProcessOrigin origin, int peakMiB) {}
@@ -37,10 +38,7 @@ public final class ProcessClassifier implements GpuSource {
     public ProcessClassifier(GpuSource source, Path proc, List<ProcessKindRule> rules) {
         this.source = source;
         this.proc = proc;
-        this.rules = rules.stream()
-                .flatMap(rule -> rule.kinds().entrySet().stream())
-                .toList()
-                .reversed();
+        this.rules = List.copyOf(rules);
     }
 
     @Override
@@ -92,22 +90,22 @@ public final class ProcessClassifier implements GpuSource {
 
     private ProcessKind decide(GpuProcess process, History history) {
         String name = history.origin.name();
-        for (Map.Entry<String, ProcessKind> rule : rules) {
-            if (rule.getKey().equalsIgnoreCase(name)
-                    || rule.getKey().equalsIgnoreCase(process.owner().program())) {
-                return rule.getValue();
-            }
+        Optional<ProcessKind> ruled =
+                ProcessKindRule.kindOf(rules, name, process.owner().program());
+        if (ruled.isPresent()) {
+            return ruled.get();
         }
         if (KnownPrograms.isService(name)) {
             return ProcessKind.SERVICE;
         }
         Launcher launcher = process.owner().launcher();
         boolean isScheduled = launcher != null && launcher.evidence() != Launcher.Evidence.PROCESS_TREE;
-        return !isScheduled && isDesktop(process.type(), history) ? ProcessKind.DESKTOP : ProcessKind.JOB;
+        return !isScheduled && isDesktop(process.type(), history.origin, history.peakMiB)
+                ? ProcessKind.DESKTOP
+                : ProcessKind.JOB;
     }
 
-    private static boolean isDesktop(GpuProcess.Type type, History history) {
-        ProcessOrigin origin = history.origin;
+    static boolean isDesktop(GpuProcess.Type type, ProcessOrigin origin, int peakMiB) {
         String name = origin.name();
         if (KnownPrograms.isRemoteDesktop(name)) {
             return true;
@@ -126,6 +124,6 @@ public final class ProcessClassifier implements GpuSource {
                 && (KnownPrograms.isDesktop(name)
                         || (KnownPrograms.isOfDesktopFamily(name)
                                 && (draws || origin.path().startsWith("/")))
-                        || (draws && origin.isFromDesktop() && history.peakMiB < MAX_UNKNOWN_APPLICATION_MIB));
+                        || (draws && origin.isFromDesktop() && peakMiB < MAX_UNKNOWN_APPLICATION_MIB));
     }
 }

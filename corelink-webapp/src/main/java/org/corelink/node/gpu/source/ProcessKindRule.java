@@ -4,6 +4,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -11,6 +13,7 @@ import java.util.stream.Collectors;
 import org.corelink.node.gpu.ProcessKind;
 import org.corelink.node.launcher.ProgramName;
 import org.corelink.shared.EnumWords;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An admin's correction for one or more programs: {@code blender=desktop, obs=service}.
@@ -38,6 +41,16 @@ public record ProcessKindRule(SequencedMap<String, ProcessKind> kinds) {
             position = entry.end();
         } while (position < text.length());
         return new ProcessKindRule(Collections.unmodifiableSequencedMap(kinds));
+    }
+
+    /** The kind that the last matching rule gives to a program, which can be known by two names. */
+    static Optional<ProcessKind> kindOf(List<ProcessKindRule> rules, String name, @Nullable String otherName) {
+        return rules.reversed().stream()
+                .flatMap(rule -> rule.kinds.reversed().entrySet().stream())
+                .filter(entry ->
+                        entry.getKey().equalsIgnoreCase(name) || entry.getKey().equalsIgnoreCase(otherName))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     @Override
