@@ -42,7 +42,7 @@ class DriverUpdateIT {
             await(() -> host.run("curl -skf https://localhost/readyz"));
 
             String job = host.runAs("anna", "corelink run -d bash -c 'until [ -e end ]; do sleep 0.5; done'");
-            await(() -> assertThat(host.run("corelink jobs running")).contains(job));
+            await(() -> assertThat(host.run("corelink jobs --long running")).contains(job));
             long byHand = host.spawn("ben", TRAINING);
             host.gpus().addProcess(1, byHand);
             await(() -> assertThat(host.run("corelink jobs running")).contains("ben"));

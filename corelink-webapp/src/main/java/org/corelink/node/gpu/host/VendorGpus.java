@@ -60,7 +60,8 @@ final class VendorGpus {
         if (sample.gpus().isEmpty() && now.passedThrough() > 0 && now.passedThrough() >= Math.max(count, now.total())) {
             return GpuSample.none(GpuSample.NO_DEVICE).from(PASSED_THROUGH);
         }
-        if (!hasListedAny && isWithoutDevice) {
+        // A version mismatch proves that a kernel module has found a GPU, even if the bus doesn't show it.
+        if (!hasListedAny && isWithoutDevice && !GpuSample.DRIVER_REPLACED.equals(sample.problem())) {
             // A card that was there and is gone is missed, wherever it went.
             return GpuSample.none(GpuSample.NO_DEVICE).from(sample.origin());
         }

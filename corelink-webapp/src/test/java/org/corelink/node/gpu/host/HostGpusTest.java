@@ -73,6 +73,12 @@ class HostGpusTest {
     }
 
     @Test
+    void updatedDriverIsAProblemEvenIfTheBusShowsNoGpu() {
+        nvidia.set(GpuSample.none(GpuSample.DRIVER_REPLACED));
+        assertThat(host.sample().problem()).isEqualTo(GpuSample.DRIVER_REPLACED);
+    }
+
+    @Test
     void hostWithoutPciBusIsUnknown() {
         nvidia.set(NO_DRIVER);
         nvidiaOnBus = OptionalInt.empty();
