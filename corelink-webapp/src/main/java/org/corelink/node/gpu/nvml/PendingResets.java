@@ -27,7 +27,7 @@ public final class PendingResets {
 
     /** A line of the file: the boot ID, the GPU, and its {@link State}. */
     private static final Pattern LINE =
-            Pattern.compile("(\\S++) (\\S++) (true|false) (-?[0-9]{1,10}) ([0-9]{1,10}) ([0-9]{1,10})");
+            Pattern.compile("(?m)^(\\S++) (\\S++) (true|false) (-?[0-9]{1,10}) ([0-9]{1,10}) ([0-9]{1,10})");
 
     private final String boot;
     private final Consumer<String> store;
