@@ -131,7 +131,7 @@ final class SlowGpus {
         Integer limit = reading.powerLimitWatts();
         boolean isCapReported = reasons.contains(ThrottleReason.POWER_CAP);
         double cappedShare = isCapReported ? FALSE_CAP_SHARE : AT_LIMIT_SHARE;
-        boolean isCapped = watts == null || limit == null ? isCapReported : watts >= cappedShare * limit;
+        boolean isCapped = (watts == null || limit == null) ? isCapReported : watts >= cappedShare * limit;
         Integer celsius = reading.temperatureCelsius();
         return isCapped
                 || (celsius != null && celsius >= GpuConditions.hotCelsius(reading))
