@@ -21,10 +21,12 @@ class EndingTableIT extends SharedQueueHost {
     @ParameterizedTest
     @EnumSource
     void everyTreeEndsWell(Way way) throws Exception {
-        List<Tree> trees = ProcessTrees.all().stream().filter(tree -> !tree.is("long")).toList();
+        List<Tree> trees =
+                ProcessTrees.all().stream().filter(tree -> !tree.is("long")).toList();
 
         ProcessTrees.assertEndedWell(
-                new ProcessTrees(node, folder, "--share 2").end(trees, way, Duration.ofSeconds(40), ProcessTrees.PROMPT),
+                new ProcessTrees(node, folder, "--share 2")
+                        .end(trees, way, Duration.ofSeconds(40), ProcessTrees.PROMPT),
                 way);
     }
 }

@@ -104,7 +104,8 @@ final class ProcessTrees {
     static void assertEndedWell(Map<Tree, Outcome> outcomes, Way way) {
         SoftAssertions.assertSoftly(softly -> outcomes.forEach((tree, outcome) -> softly.assertThat(outcome)
                 .as("%s, %s", tree.name, way)
-                .isEqualTo(new Outcome(true, tree.is("saves"), tree.is("restarts") ? outcome.laterStarts : 0, tree.cause(way)))));
+                .isEqualTo(new Outcome(
+                        true, tree.is("saves"), tree.is("restarts") ? outcome.laterStarts : 0, tree.cause(way)))));
     }
 
     /**
@@ -118,7 +119,9 @@ final class ProcessTrees {
             jobs.add(submit(tree, way.isLimit() ? "--time " + limit.toSeconds() + "s" : ""));
         }
         for (Job job : jobs) {
-            eventually(STARTUP, () -> assertThat(job.starts()).as(job.tree.name).hasSizeGreaterThanOrEqualTo(job.tree.ranks()));
+            eventually(
+                    STARTUP,
+                    () -> assertThat(job.starts()).as(job.tree.name).hasSizeGreaterThanOrEqualTo(job.tree.ranks()));
         }
         String kill = "corelink kill " + jobs.stream().map(Job::id).collect(Collectors.joining(" "));
         switch (way) {
@@ -134,17 +137,17 @@ final class ProcessTrees {
             case TIME_LIMIT -> putOnGpus(jobs);
             case TIME_LIMIT_WITHOUT_SERVER -> node.host.killConsole();
         }
-            Set<Job> over = awaitExits(jobs, way.isLimit() ? limit.plus(timeout) : timeout);
-            node.host.setIdle(List.of());
-            if (way == Way.TIME_LIMIT_WITHOUT_SERVER) {
-                node.host.startConsole();
-            }
-            Map<Tree, Outcome> outcomes = new LinkedHashMap<>();
-            for (Job job : jobs) {
-                outcomes.put(job.tree, outcome(job, over.contains(job)));
-            }
-            node.killAllJobs();
-            return outcomes;
+        Set<Job> over = awaitExits(jobs, way.isLimit() ? limit.plus(timeout) : timeout);
+        node.host.setIdle(List.of());
+        if (way == Way.TIME_LIMIT_WITHOUT_SERVER) {
+            node.host.startConsole();
+        }
+        Map<Tree, Outcome> outcomes = new LinkedHashMap<>();
+        for (Job job : jobs) {
+            outcomes.put(job.tree, outcome(job, over.contains(job)));
+        }
+        node.killAllJobs();
+        return outcomes;
     }
 
     private Job submit(Tree tree, String limit) throws Exception {
@@ -187,7 +190,10 @@ final class ProcessTrees {
     /** Also kills the jobs of their own that the command names. */
     private String killAs(String user, String kill) throws Exception {
         String output = node.as(user, kill);
-        for (MatchResult advice : Pattern.compile("To kill it too: (.*)").matcher(output).results().toList()) {
+        for (MatchResult advice : Pattern.compile("To kill it too: (.*)")
+                .matcher(output)
+                .results()
+                .toList()) {
             node.as(user, advice.group(1));
         }
         return output;
@@ -208,7 +214,9 @@ final class ProcessTrees {
                 .limit(job.tree.ranks())
                 .allMatch(start -> Files.exists(job.directory.resolve("saved-" + start[1])));
         if (isOver) {
-            eventually(() -> assertThat(node.as("0", "corelink jobs --json " + job.id)).as(job.tree.name).contains("resultCause"));
+            eventually(() -> assertThat(node.as("0", "corelink jobs --json " + job.id))
+                    .as(job.tree.name)
+                    .contains("resultCause"));
         }
         return new Outcome(isOver, isSaved, starts.size() - job.tree.ranks(), isOver ? cause(job) : "");
     }

@@ -53,7 +53,8 @@ class RealEndingsIT {
     @ParameterizedTest
     @EnumSource
     void pyTorchSavesAndASlowTrainingGetsItsTwoMinutes(Way way) throws Exception {
-        List<Tree> trees = ProcessTrees.all().stream().filter(tree -> tree.is("long")).toList();
+        List<Tree> trees =
+                ProcessTrees.all().stream().filter(tree -> tree.is("long")).toList();
         try (QueueHost node = new QueueHost(folder, GPUS)) {
             ProcessTrees.assertEndedWell(
                     new ProcessTrees(node, folder, "").end(trees, way, LIMIT, Duration.ofMinutes(2)), way);
@@ -81,8 +82,10 @@ class RealEndingsIT {
         Files.createSymbolicLink(directory.resolve("pytorch"), folder.resolve("pytorch"));
         Map<Tree, Outcome> outcomes = new LinkedHashMap<>();
         try (QueueHost node = new QueueHost(directory, GPUS, image)) {
-            for (List<Tree> batch : trees.stream().gather(Gatherers.windowFixed(GPUS)).toList()) {
-                outcomes.putAll(new ProcessTrees(node, directory, "").end(batch, Way.OWNER_KILLS, LIMIT, ProcessTrees.PROMPT));
+            for (List<Tree> batch :
+                    trees.stream().gather(Gatherers.windowFixed(GPUS)).toList()) {
+                outcomes.putAll(
+                        new ProcessTrees(node, directory, "").end(batch, Way.OWNER_KILLS, LIMIT, ProcessTrees.PROMPT));
             }
         }
         return outcomes;

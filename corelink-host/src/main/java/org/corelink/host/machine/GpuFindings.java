@@ -74,7 +74,10 @@ final class GpuFindings {
         }
         if (!list.isSuccess()) {
             String words = list.failure() + " " + list.text();
-            return Finding.fail(DRIVER, words.strip(), "If you just upgraded the driver, reboot. " + WITHOUT);
+            return Finding.fail(
+                    DRIVER,
+                    words.strip(),
+                    "If you just upgraded the driver, reboot once the running jobs finish. " + WITHOUT);
         }
         Map<String, Long> models = GPU.matcher(list.text())
                 .results()

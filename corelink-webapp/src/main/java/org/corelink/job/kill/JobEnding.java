@@ -92,7 +92,8 @@ final class JobEnding {
             if (signaled.contains(program) || ignoresSignal || (hasTime && isHeld(process))) {
                 continue;
             }
-            boolean isLauncher = order.later().contains(process) && !source(process).children().isEmpty();
+            boolean isLauncher = order.later().contains(process)
+                    && !source(process).children().isEmpty();
             if (isLauncher || dueTurns.merge(program, 1, Integer::sum) > DELAY_TURNS) {
                 signaled.add(program);
                 due.add(process);
@@ -121,7 +122,8 @@ final class JobEnding {
 
     /** Whether the trainings have waited for three seconds for children that do nothing and haven't got the signal. */
     private boolean isStuck(List<RunningProcess> members) {
-        List<RunningProcess> parts = members.stream().filter(this::isPartOfTraining).toList();
+        List<RunningProcess> parts =
+                members.stream().filter(this::isPartOfTraining).toList();
         long ticks = parts.stream()
                 .flatMap(process -> source(process).stat().stream())
                 .mapToLong(ProcStat::ticks)
@@ -136,10 +138,12 @@ final class JobEnding {
         if (order.trainings().contains(process)) {
             return WAITS_FOR_CHILD.matcher(source.waitChannel()).find();
         }
-        return order.later().contains(process) && source.stat().filter(ProcStat::isBlocked).isEmpty();
+        return order.later().contains(process)
+                && source.stat().filter(ProcStat::isBlocked).isEmpty();
     }
 
     private static Program programOf(RunningProcess process) {
-        return new Program(process, source(process).stat().map(ProcStat::stackAddress).orElse(OptionalLong.empty()));
+        return new Program(
+                process, source(process).stat().map(ProcStat::stackAddress).orElse(OptionalLong.empty()));
     }
 }

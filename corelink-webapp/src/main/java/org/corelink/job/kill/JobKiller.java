@@ -263,7 +263,12 @@ public final class JobKiller {
             if (!isForced && !processes.isEmpty()) {
                 Bounds bounds = plan.bounds();
                 steps.signalLater(
-                        JobEnding.GRACE, order.trainings(), order.later(), order.first(), bounds.run(), bounds.shared());
+                        JobEnding.GRACE,
+                        order.trainings(),
+                        order.later(),
+                        order.first(),
+                        bounds.run(),
+                        bounds.shared());
             }
         } else if (signal(job, plan, isForced, requester).size() < processes.size()) {
             steps.warn("Couldn't signal all processes of " + job.shortId() + ". CoreLink's log has the details.")

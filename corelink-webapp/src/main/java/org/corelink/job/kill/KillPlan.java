@@ -111,7 +111,12 @@ record KillPlan(
      * @param rule judges the owner of a GPU process for the user who asks
      */
     static KillPlan of(
-            Job job, List<Job> included, List<Job> running, NodeView self, List<RunningProcess> commands, Function<Owner, Verdict> rule) {
+            Job job,
+            List<Job> included,
+            List<Job> running,
+            NodeView self,
+            List<RunningProcess> commands,
+            Function<Owner, Verdict> rule) {
         if (!job.jobId().isEmpty()) {
             return blocked(Obstacle.SLURM);
         }
@@ -166,7 +171,8 @@ record KillPlan(
         Stream<RunningProcess> started = bounds.commands.stream()
                 .flatMap(command -> ofRun(command, bounds.foreign))
                 .filter(process -> !spared.contains(process));
-        List<RunningProcess> left = Stream.concat(known.stream().filter(RunningProcess::isThere), started).toList();
+        List<RunningProcess> left = Stream.concat(known.stream().filter(RunningProcess::isThere), started)
+                .toList();
         return tree(List.of(), left, bounds.foreign);
     }
 

@@ -37,7 +37,8 @@ record SignalOrder(List<RunningProcess> first, List<RunningProcess> trainings, L
         boolean isGuess = plan.workers().isEmpty();
         List<RunningProcess> workers = isGuess ? programsWithHandler(plan) : plan.workers();
         List<RunningProcess> trainings = workers.stream()
-                .filter(worker -> isGuess ? !isWrapper(source(worker)) : source(worker).handles(SIGTERM))
+                .filter(worker ->
+                        isGuess ? !isWrapper(source(worker)) : source(worker).handles(SIGTERM))
                 .toList();
         if (isForced || (isGuess && trainings.isEmpty())) {
             return new SignalOrder(plan.processes(), List.of(), List.of());
@@ -47,9 +48,13 @@ record SignalOrder(List<RunningProcess> first, List<RunningProcess> trainings, L
         trainings.forEach(training -> early.removeAll(launchersAbove(source(training))));
         plan.workers().forEach(worker -> early.add(worker.pid()));
         return new SignalOrder(
-                plan.processes().stream().filter(process -> early.contains(process.pid())).toList(),
+                plan.processes().stream()
+                        .filter(process -> early.contains(process.pid()))
+                        .toList(),
                 trainings,
-                plan.processes().stream().filter(process -> !early.contains(process.pid())).toList());
+                plan.processes().stream()
+                        .filter(process -> !early.contains(process.pid()))
+                        .toList());
     }
 
     private static List<RunningProcess> programsWithHandler(KillPlan plan) {

@@ -82,7 +82,13 @@ public final class ClientSteps {
         String sharedIds = shared.stream().map(String::valueOf).collect(Collectors.joining(" "));
         return add(
                 "signal-later",
-                Stream.of(grace.toSeconds(), identities(trainings), identities(later), identities(first), run, sharedIds));
+                Stream.of(
+                        grace.toSeconds(),
+                        identities(trainings),
+                        identities(later),
+                        identities(first),
+                        run,
+                        sharedIds));
     }
 
     private static String identities(List<RunningProcess> processes) {
