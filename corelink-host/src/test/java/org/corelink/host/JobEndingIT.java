@@ -7,6 +7,7 @@ import static org.corelink.testing.Eventually.eventually;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
@@ -18,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** How jobs end, and what their scripts get and leave behind. */
 @NeedsRoot
-@NeedsPrograms("gcc")
+@NeedsPrograms({"gcc", "tmux"})
 class JobEndingIT extends SharedQueueHost {
     /** Like PyTorch, it fails when its data loader dies. It prints while it saves. */
     static final String TRAIN = """
@@ -64,6 +65,54 @@ class JobEndingIT extends SharedQueueHost {
         assertThat(node.as(
                         ANNA, "grep -lsz ^HOME=$HOME /dev/null $(pgrep '^(perl|tee)$' | sed 's,.*,/proc/&/environ,')"))
                 .doesNotContain("/proc");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"corelink kill $id", "corelink wait $id"})
+    void secondKillOrTimeLimitLetsATrainingFinishItsSave(String second) throws Exception {
+        Files.writeString(folder.resolve(ANNA + "/once.pl"), """
+            $SIG{TERM} = sub { $stop = 1 };
+            open PID, ">pid" and print PID "$$\\n" and close PID;
+            sleep 1 until $stop;
+            $SIG{TERM} = "DEFAULT";
+            sleep 18;
+            print "saved\\n";
+            """);
+        String id = node.submit(ANNA, (second.contains("wait") ? "--time 15s " : "") + "perl once.pl");
+        awaitPid();
+
+        assertThat(node.as(ANNA, "id=" + id + "; corelink kill $id; " + second + "; corelink wait $id; corelink logs $id"))
+                .endsWith("\nsaved\n0");
+    }
+
+    @Test
+    void jobThatWasStartedByHandIsKilledWhileItsGpuCantBeRead() throws Exception {
+        node.as(ANNA, "setsid -f perl train.pl >log 2>&1");
+        node.host.setProcess(awaitPid(), 0);
+        eventually(() -> assertThat(node.as("0", "corelink jobs -q running")).matches("\\S+\n0"));
+        String id = node.as("0", "corelink jobs -q running").lines().findFirst().orElseThrow();
+        node.host.setIdle(List.of("0.processes !15"));
+        eventually(() -> assertThat(node.as("0", "corelink nodes gpu=0")).doesNotContain("perl"));
+
+        node.as(ANNA, "corelink kill " + id);
+
+        eventually(() -> assertThat(folder.resolve(ANNA + "/log")).hasContent("saved"));
+        node.host.setIdle(List.of());
+    }
+
+    @Test
+    void killLeavesLaterCommandsOfAnInteractiveShellAloneAndSaysHowToCloseIt() throws Exception {
+        String tmux = "tmux -S socket ";
+        node.as(ANNA, "SHELL=/bin/bash " + tmux + "new -d 'corelink run --name typed bash'");
+        eventually(() -> assertThat(node.as("0", "corelink jobs typed")).contains("1 running"));
+        node.as(ANNA, tmux + "send-keys 'echo $$ >pid' Enter");
+        awaitPid();
+
+        String advice = node.as(ANNA, "corelink kill --yes typed").replaceFirst("(?s).*To close it: ([^\n]+).*", "$1");
+        node.as(ANNA, tmux + "send-keys 'sleep 4; echo $? >code' Enter");
+
+        eventually(() -> assertThat(folder.resolve(ANNA + "/code")).hasContent("0"));
+        assertThat(node.as(ANNA, advice)).startsWith("Killed ");
     }
 
     @Test

@@ -179,8 +179,8 @@ final class ProcessTrees {
     private void killAsAdmin(String kill) throws Exception {
         try (var _ = AdministratorAccount.create()) {
             String name = AdministratorAccount.NAME;
-            String roles = "cd %s/data/* && umask 077 && echo 'admin: user:%s' >roles";
-            assertThat(node.as("0", roles.formatted(node.host.data(), name))).isEqualTo("\n0");
+            String grant = "cd " + node.host.data() + "/data/* && umask 077 && echo 'admin: user:" + name + "' >roles";
+            assertThat(node.as("0", grant)).isEqualTo("\n0");
             String uid = Shell.run("id", "-u", name).lines().findFirst().orElseThrow();
             Files.createDirectories(home.resolveSibling(uid));
             eventually(() -> assertThat(killAs(uid, kill)).doesNotContain("It isn't yours"));

@@ -47,7 +47,7 @@ public record WaitReason(Kind kind, String user, @Nullable Instant until, long k
     }
 
     public static String describeKept(String shortId) {
-        return "The free GPUs are being kept for " + shortId + ", which is ahead in the queue.";
+        return "The free GPUs are being kept for " + shortId + ".";
     }
 
     /** Only for those who may see other users. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,12 +52,15 @@ import org.jspecify.annotations.Nullable;
 public final class JobKiller {
     private static final System.Logger LOG = System.getLogger(JobKiller.class.getName());
 
+    private static final String ALREADY_SENT = "already sent";
+
     private final Optional<JobRecorder> recorder;
     private final Optional<ProcessEnder> ender;
     private final Function<Collection<Long>, Reply> queue;
     private final JobTracker tracker;
     private final Supplier<ClusterView> view;
     private final AuditLog audit;
+    private final Map<RunningProcess, Long> sigtermNanos = new HashMap<>();
 
     /** Who asks. The address is empty for a local command. */
     record Requester(String user, String address) {
@@ -111,12 +115,40 @@ public final class JobKiller {
     }
 
     private KillPlan plan(Job job, Function<Owner, Verdict> rule) {
+        NodeView self = view.get().self().orElse(null);
+        if (self == null) {
+            return KillPlan.blocked(Obstacle.ELSEWHERE);
+        }
         List<Job> running = tracker.runs().stream().map(JobStatus::job).toList();
         List<Job> included = hasExpired(job) ? startedBy(job) : List.of();
-        return view.get()
-                .self()
-                .map(self -> KillPlan.of(job, included, running, self, commands(job, runProcesses()), rule))
-                .orElse(KillPlan.blocked(Obstacle.ELSEWHERE));
+        KillPlan plan = KillPlan.of(job, included, running, self, commands(job, runProcesses()), rule);
+        if (plan.obstacle() == Obstacle.NO_PROCESS) {
+            plan = KillPlan.of(job, included, running, self, launchers(job), rule);
+        }
+        return hasExpired(job) ? plan : plan.withoutTypedCommands();
+    }
+
+    private List<RunningProcess> launchers(Job job) {
+        return recorder.stream()
+                .flatMap(records -> numbers(job).flatMap(number -> records.launchersOf(number).stream()))
+                .toList();
+    }
+
+    /** Notes that the plan's processes get SIGTERM, unless they are still saving after one: many programs exit immediately on a second. */
+    private synchronized boolean claimSigterm(KillPlan plan) {
+        long now = System.nanoTime();
+        sigtermNanos.values().removeIf(sent -> now - sent > JobEnding.GRACE.toNanos());
+        boolean isStopping = plan.workers().isEmpty()
+                ? plan.processes().stream().anyMatch(sigtermNanos::containsKey)
+                : sigtermNanos.keySet().containsAll(plan.workers());
+        if (!isStopping) {
+            plan.processes().forEach(process -> sigtermNanos.put(process, now));
+        }
+        return !isStopping;
+    }
+
+    private synchronized void releaseSigterm(KillPlan plan) {
+        plan.processes().forEach(sigtermNanos::remove);
     }
 
     private static boolean hasExpired(Job job) {
@@ -252,8 +284,16 @@ public final class JobKiller {
         if (!plan.spared().isEmpty()) {
             steps.warn("Only your own processes of " + job.shortId() + " get the signal." + plan.describeSpared());
         }
+        if (!isForced && !plan.interactiveShells().isEmpty()) {
+            steps.warn(job.shortId() + " has an interactive shell, which ignores SIGTERM. To close it: corelink kill"
+                    + " --force " + ShellWord.of(job.shortId()));
+        }
         Requester requester = Requester.of(caller);
         if (canSignal(caller, processes)) {
+            if (!isForced && !claimSigterm(plan)) {
+                audit(requester, job, null, signalName(false), ALREADY_SENT);
+                return;
+            }
             for (RunningProcess process : processes) {
                 recorder.ifPresent(records -> records.onKill(process));
                 audit(requester, job, process, signalName(isForced), "sent by the command");
@@ -302,9 +342,17 @@ public final class JobKiller {
     /** Has the server send the signals. Returns the processes that got one, had already exited, or get theirs later. */
     List<RunningProcess> signal(Job job, KillPlan plan, boolean isForced, Requester requester)
             throws InterruptedException {
+        if (!isForced && !claimSigterm(plan)) {
+            audit(requester, job, null, signalName(false), ALREADY_SENT);
+            return plan.processes();
+        }
         SignalOrder order = SignalOrder.of(plan, isForced);
         JobEnding ending = new JobEnding(plan, order);
         List<RunningProcess> signaled = signalAll(job, order.first(), isForced, requester);
+        if (signaled.size() < order.first().size()) {
+            // So that another try can succeed.
+            releaseSigterm(plan);
+        }
         signaled.addAll(order.later());
         if (!isForced) {
             Thread.ofPlatform().daemon().name("job-kill").start(() -> follow(job, ending, requester));

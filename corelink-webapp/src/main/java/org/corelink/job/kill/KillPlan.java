@@ -18,6 +18,7 @@ import org.corelink.job.queue.HostPrograms;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.gpu.GpuProcess.Owner;
 import org.corelink.node.gpu.source.ProcOwners;
+import org.corelink.node.launcher.Launcher;
 import org.corelink.node.linux.AppArmor;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.ProcessTable;
@@ -51,7 +52,7 @@ record KillPlan(
 
     /**
      * @param commands the {@code corelink run} that became the job, if the user may signal that account
-     * @param foreign the GPU processes of other jobs
+     * @param foreign the GPU processes of other jobs, and shells whose commands aren't followed
      */
     @Impure
     record Bounds(List<RunningProcess> commands, Set<Long> foreign) {
@@ -107,7 +108,7 @@ record KillPlan(
      *
      * @param included other jobs that end with it
      * @param running all jobs that aren't over
-     * @param commands the {@code corelink run} that became the job, if any
+     * @param commands the {@code corelink run} that became the job, or else the launchers of one without known GPU processes
      * @param rule judges the owner of a GPU process for the user who asks
      */
     static KillPlan of(
@@ -164,6 +165,19 @@ record KillPlan(
                         .toList(),
                 spared,
                 new Bounds(allowedCommands, foreign));
+    }
+
+    /** The same plan, except that what a user types later in one of its interactive shells is left alone. */
+    KillPlan withoutTypedCommands() {
+        Set<Long> foreign = new LinkedHashSet<>(bounds.foreign);
+        interactiveShells().forEach(shell -> foreign.add(shell.pid()));
+        return new KillPlan(processes, obstacle, workers, spared, new Bounds(bounds.commands, foreign));
+    }
+
+    List<RunningProcess> interactiveShells() {
+        return processes.stream()
+                .filter(process -> Launcher.isInteractiveShell(LinuxProcess.of(process.pid())))
+                .toList();
     }
 
     /** The job's processes now: those of {@code known} that are left, and what the job has started since. */

@@ -203,6 +203,11 @@ public final class JobRecorder implements AutoCloseable {
         return processes;
     }
 
+    /** The topmost processes of an unfinished job, which are also known while its GPUs can't be read. */
+    public synchronized List<RunningProcess> launchersOf(long number) {
+        return book.ofNumber(number).map(OpenJob::launcherProcesses).orElse(List.of());
+    }
+
     /** The runner of a running job, unless systemd starts that. */
     public synchronized Optional<RunningProcess> runnerOf(long number) {
         return book.ofNumber(number).map(job -> job.checkpoint(boot()).stored()).map(StoredRequest::runner);

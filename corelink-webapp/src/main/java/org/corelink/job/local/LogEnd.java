@@ -46,6 +46,10 @@ public record LogEnd(@Nullable FailureCause cause, String excerpt) {
 
     private static final Pattern ESCAPES = Pattern.compile("\\e\\[[0-9;?]*+[A-Za-z]");
 
+    /** Errors whose cause is only in the output before them: a worker's death, or a library that TensorFlow couldn't set up. */
+    private static final Pattern SYMPTOM = Pattern.compile("exited unexpectedly|Blas \\w++ launch failed"
+            + "|Attempting to perform BLAS operation|Failed to get convolution algorithm|DNN library");
+
     /** torchrun's report of a rank that got a signal other than SIGABRT, and so has printed nothing. */
     private static final Pattern KILLED_RANK = Pattern.compile("failed \\(exitcode: -(?!6\\))[0-9]++\\) local_rank");
 
@@ -182,8 +186,9 @@ public record LogEnd(@Nullable FailureCause cause, String excerpt) {
         }
 
         private LogEnd explain(Traceback error) {
-            boolean isIndirect =
-                    isWrapper(error) || isLostPeer(error) || error.line().text().contains("exited unexpectedly");
+            boolean isIndirect = isWrapper(error)
+                    || isLostPeer(error)
+                    || SYMPTOM.matcher(error.line().text()).find();
             return error.cause()
                     .filter(KnownCause::isSpecific)
                     .or(() -> isIndirect || GENERAL_TYPES.contains(error.type())

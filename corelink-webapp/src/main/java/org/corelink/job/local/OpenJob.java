@@ -180,8 +180,12 @@ final class OpenJob {
         return gpus.keySet().containsAll(indexes);
     }
 
+    List<RunningProcess> launcherProcesses() {
+        return launchers.stream().map(each -> each.launcher().process()).toList();
+    }
+
     boolean watches(RunningProcess process) {
-        return launchers.stream().anyMatch(each -> each.launcher().process().equals(process));
+        return launcherProcesses().contains(process);
     }
 
     Optional<ProcessContainer> container() {
@@ -437,8 +441,7 @@ final class OpenJob {
 
     /** Lets go of what a job that {@link #isOutlived} has left running, and returns those processes. */
     List<RunningProcess> detach(Consumer<LocalJob> onDetached, Tick now) {
-        List<RunningProcess> left = Stream.concat(
-                        launchers.stream().map(each -> each.launcher().process()), orphans.stream())
+        List<RunningProcess> left = Stream.concat(launcherProcesses().stream(), orphans.stream())
                 .distinct()
                 .toList();
         if (!launchers.isEmpty() && Objects.requireNonNull(exit).uptimeSeconds() != 0) {

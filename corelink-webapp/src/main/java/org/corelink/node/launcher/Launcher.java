@@ -1,6 +1,7 @@
 package org.corelink.node.launcher;
 
 import java.util.List;
+import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.RunningProcess;
 
 /**
@@ -17,6 +18,13 @@ public record Launcher(
     }
 
     /** A launcher whose workers are unknown. */
+    /** Whether it's a shell that runs what a user types, rather than a script. */
+    public static boolean isInteractiveShell(LinuxProcess process) {
+        return ProcessRole.read(process)
+                .filter(role -> role.isShell() && role.hostsJobs())
+                .isPresent();
+    }
+
     public static Launcher of(RunningProcess process, Evidence evidence, Kind kind) {
         return new Launcher(process, evidence, kind, List.of(), 0, "");
     }
