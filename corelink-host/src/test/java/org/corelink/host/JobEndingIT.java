@@ -81,7 +81,8 @@ class JobEndingIT extends SharedQueueHost {
         String id = node.submit(ANNA, (second.contains("wait") ? "--time 15s " : "") + "perl once.pl");
         awaitPid();
 
-        assertThat(node.as(ANNA, "id=" + id + "; corelink kill $id; " + second + "; corelink wait $id; corelink logs $id"))
+        assertThat(node.as(
+                        ANNA, "id=" + id + "; corelink kill $id; " + second + "; corelink wait $id; corelink logs $id"))
                 .endsWith("\nsaved\n0");
     }
 
