@@ -17,7 +17,6 @@ public record Launcher(
         helpers = List.copyOf(helpers);
     }
 
-    /** A launcher whose workers are unknown. */
     /** Whether it's a shell that runs what a user types, rather than a script. */
     public static boolean isInteractiveShell(LinuxProcess process) {
         return ProcessRole.read(process)
@@ -25,6 +24,7 @@ public record Launcher(
                 .isPresent();
     }
 
+    /** A launcher whose workers are unknown. */
     public static Launcher of(RunningProcess process, Evidence evidence, Kind kind) {
         return new Launcher(process, evidence, kind, List.of(), 0, "");
     }
