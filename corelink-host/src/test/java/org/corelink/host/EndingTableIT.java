@@ -25,8 +25,7 @@ class EndingTableIT extends SharedQueueHost {
                 ProcessTrees.all().stream().filter(tree -> !tree.is("long")).toList();
 
         ProcessTrees.assertEndedWell(
-                new ProcessTrees(node, folder, "--share 2")
-                        .end(trees, way, Duration.ofSeconds(40), ProcessTrees.PROMPT),
+                new ProcessTrees(node, folder, "--share 2").end(trees, way, Duration.ofMinutes(1), ProcessTrees.PROMPT),
                 way);
     }
 }

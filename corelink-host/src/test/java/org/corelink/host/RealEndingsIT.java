@@ -55,9 +55,10 @@ class RealEndingsIT {
     void pyTorchSavesAndASlowTrainingGetsItsTwoMinutes(Way way) throws Exception {
         List<Tree> trees =
                 ProcessTrees.all().stream().filter(tree -> tree.is("long")).toList();
-        try (QueueHost node = new QueueHost(folder, GPUS)) {
+        Path directory = createNodeDirectory("node");
+        try (QueueHost node = new QueueHost(directory, GPUS)) {
             ProcessTrees.assertEndedWell(
-                    new ProcessTrees(node, folder, "").end(trees, way, LIMIT, Duration.ofMinutes(2)), way);
+                    new ProcessTrees(node, directory, "").end(trees, way, LIMIT, Duration.ofMinutes(2)), way);
         }
     }
 
@@ -76,10 +77,16 @@ class RealEndingsIT {
                 .allMatch(tree -> now.get(tree).isOver());
     }
 
-    private Map<Tree, Outcome> kill(List<Tree> trees, String name, Path image) throws Exception {
+    /** The trees find PyTorch in it. */
+    private Path createNodeDirectory(String name) throws Exception {
         Files.setPosixFilePermissions(folder, Files.getPosixFilePermissions(Path.of("/")));
         Path directory = Files.createDirectory(folder.resolve(name));
         Files.createSymbolicLink(directory.resolve("pytorch"), folder.resolve("pytorch"));
+        return directory;
+    }
+
+    private Map<Tree, Outcome> kill(List<Tree> trees, String name, Path image) throws Exception {
+        Path directory = createNodeDirectory(name);
         Map<Tree, Outcome> outcomes = new LinkedHashMap<>();
         try (QueueHost node = new QueueHost(directory, GPUS, image)) {
             for (List<Tree> batch :
