@@ -53,7 +53,12 @@ class JobEndingIT extends SharedQueueHost {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"perl train.pl", "bash -c 'perl train.pl | tee out; echo next'", "timeout 1h perl train.pl"})
+            strings = {
+                "perl train.pl",
+                "bash -c 'perl train.pl | tee out; echo next'",
+                "timeout 1h perl train.pl",
+                "perl -e '$SIG{TERM} = sub { $stop = 1 }; $stop or system qw(perl train.pl) for 1, 2'"
+            })
     void killLetsATrainingSaveAndThenStopsItsHelpers(String command) throws Exception {
         String id = node.submit(ANNA, "--search gpu=0 " + command);
         node.host.setProcess(awaitPid(), 0);

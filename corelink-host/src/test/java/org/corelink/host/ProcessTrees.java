@@ -27,6 +27,7 @@ final class ProcessTrees {
     static final Duration PROMPT = Duration.ofSeconds(50);
 
     private static final Path FILES = Path.of("src/test/resources/endings").toAbsolutePath();
+    private static final String UNKNOWN_RESULT = "\"resultKnown\":false";
     private static final Duration STARTUP = Duration.ofMinutes(3);
 
     enum Way {
@@ -216,14 +217,13 @@ final class ProcessTrees {
         if (isOver) {
             eventually(() -> assertThat(node.as("0", "corelink jobs --json " + job.id))
                     .as(job.tree.name)
-                    .contains("resultCause"));
+                    .containsAnyOf("resultCause", UNKNOWN_RESULT));
         }
         return new Outcome(isOver, isSaved, starts.size() - job.tree.ranks(), isOver ? cause(job) : "");
     }
 
     private String cause(Job job) throws Exception {
-        String cause = node.field(job.id, "resultCause");
-        boolean hasExitCode = node.as("0", "corelink jobs --json " + job.id).contains("\"exitCode\"");
-        return cause.equals("exit") && !hasExitCode ? "unknown" : cause;
+        boolean isUnknown = node.as("0", "corelink jobs --json " + job.id).contains(UNKNOWN_RESULT);
+        return isUnknown ? "unknown" : node.field(job.id, "resultCause");
     }
 }
