@@ -90,7 +90,9 @@ class PackagesIT {
         String hideOtherMaven =
                 "command() { if [[ $2 == mvn ]]; then ls \"$HOME/mvn\" 2>/dev/null; else builtin command \"$@\"; fi;"
                         + " }; ";
-        String output = bash((isInstalled ? "apt-get; " : "") + hideOtherMaven
+        // The owner of the checkout may have no access to the stand-ins.
+        String stayRoot = "as_owner() { \"${@:2}\"; }; ";
+        String output = bash((isInstalled ? "apt-get; " : "") + hideOtherMaven + stayRoot
                 + "JDK=jdk; download() { echo \"$1\"; }; need_maven; echo \"using ${MVN/*maven-3*/downloaded}\"");
         assertThat(output).endsWith("using " + chosen + "\n0");
         assertThat(output.contains("doesn't start on JDK 25\ndownload_maven")).isEqualTo(exitCode != 0);
