@@ -136,7 +136,10 @@ final class ProcessTrees {
                 killAsAdmin(kill);
             }
             case TIME_LIMIT -> putOnGpus(jobs);
-            case TIME_LIMIT_WITHOUT_SERVER -> node.host.killConsole();
+            case TIME_LIMIT_WITHOUT_SERVER -> {
+                putOnGpus(jobs);
+                node.host.killConsole();
+            }
         }
         Set<Job> over = awaitExits(jobs, way.isLimit() ? limit.plus(timeout) : timeout);
         node.host.setIdle(List.of());

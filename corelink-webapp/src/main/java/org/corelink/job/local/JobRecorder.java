@@ -410,6 +410,8 @@ public final class JobRecorder implements AutoCloseable {
                     job,
                     launchers.watch(
                             Launcher.of(holder, Launcher.Evidence.CORELINK_RUN, Launcher.Kind.PLAIN), now.seconds()));
+            // After a crash, the command's exit code must not be taken for the result of this work.
+            book.save(job);
         }
     }
 
