@@ -221,12 +221,12 @@ class RunnerUnitIT {
             echo "SHA256: $(sha256sum <tool.deb | cut -c 1-64)" >>Packages
             rm -rf /etc/apt/sources.list.d/*
             echo 'deb [trusted=yes] file:/srv/repo ./' >/etc/apt/sources.list
-            cp /bin/sleep /usr/bin/hub
-            printf '[Service]\\nExecStart=/usr/bin/hub 1d\\nType=exec\\n' >/etc/systemd/system/hub.service
-            systemctl start hub
-            cp --remove-destination /bin/sleep /usr/bin/hub
+            cp /bin/sleep /usr/bin/desk
+            printf '[Service]\\nExecStart=/usr/bin/desk 1d\\nType=exec\\n' >/etc/systemd/system/desk.service
+            systemctl start desk
+            cp --remove-destination /bin/sleep /usr/bin/desk
             """);
-        String pid = "systemctl show --value --property MainPID hub";
+        String pid = "systemctl show --value --property MainPID desk";
         String before = host.run(pid);
 
         host.run("source ./prerequisites.sh; install_packages Tool tool; dpkg --status tool");
