@@ -37,9 +37,7 @@ class ContainerCommandsTest {
 
     @BeforeEach
     void install() throws Exception {
-        for (String part : List.of("docker", "bin", "lib", "war", "runtime")) {
-            Files.createDirectories(application.resolve(part));
-        }
+        FixedHost.createApplication(application);
         runner.answer("docker", "")
                 .answer("docker container inspect", RUNNING.text())
                 .fail("docker image inspect", "No such image")

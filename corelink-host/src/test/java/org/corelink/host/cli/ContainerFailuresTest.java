@@ -40,9 +40,7 @@ class ContainerFailuresTest {
 
     @BeforeEach
     void install() throws Exception {
-        for (String part : List.of("docker", "bin", "lib", "war", "runtime")) {
-            Files.createDirectories(application.resolve(part));
-        }
+        FixedHost.createApplication(application);
     }
 
     private ExitCode run(String... arguments) {

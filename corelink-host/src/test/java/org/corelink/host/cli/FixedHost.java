@@ -1,5 +1,6 @@
 package org.corelink.host.cli;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,13 @@ record FixedHost(Path home, boolean root, Optional<Path> application, HostFacts 
 
     FixedHost(Path home, boolean root, Optional<Path> application, HostFacts facts) {
         this(home, root, application, facts, new FixedConsole());
+    }
+
+    /** Creates the directories that an image is built from. */
+    static void createApplication(Path application) throws IOException {
+        for (String part : List.of("docker", "bin", "lib", "war", "runtime")) {
+            Files.createDirectories(application.resolve(part));
+        }
     }
 
     @Override

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,15 +51,13 @@ import org.jspecify.annotations.Nullable;
 public final class JobKiller {
     private static final System.Logger LOG = System.getLogger(JobKiller.class.getName());
 
-    private static final String ALREADY_SENT = "already sent";
-
     private final Optional<JobRecorder> recorder;
     private final Optional<ProcessEnder> ender;
     private final Function<Collection<Long>, Reply> queue;
     private final JobTracker tracker;
     private final Supplier<ClusterView> view;
     private final AuditLog audit;
-    private final Map<RunningProcess, Long> sigtermNanos = new HashMap<>();
+    private final SentSigterms sigterms = new SentSigterms();
 
     /** Who asks. The address is empty for a local command. */
     record Requester(String user, String address) {
@@ -120,12 +117,13 @@ public final class JobKiller {
             return KillPlan.blocked(Obstacle.ELSEWHERE);
         }
         List<Job> running = tracker.runs().stream().map(JobStatus::job).toList();
-        List<Job> included = hasExpired(job) ? startedBy(job) : List.of();
+        boolean hasExpired = hasExpired(job);
+        List<Job> included = hasExpired ? startedBy(job) : List.of();
         KillPlan plan = KillPlan.of(job, included, running, self, commands(job, runProcesses()), rule);
         if (plan.obstacle() == Obstacle.NO_PROCESS) {
             plan = KillPlan.of(job, included, running, self, launchers(job), rule);
         }
-        return hasExpired(job) ? plan : plan.withoutTypedCommands();
+        return hasExpired ? plan : plan.withoutTypedCommands();
     }
 
     private List<RunningProcess> launchers(Job job) {
@@ -134,21 +132,13 @@ public final class JobKiller {
                 .toList();
     }
 
-    /** Notes that the plan's processes get SIGTERM, unless they are still saving after one: many programs exit immediately on a second. */
-    private synchronized boolean claimSigterm(KillPlan plan) {
-        long now = System.nanoTime();
-        sigtermNanos.values().removeIf(sent -> now - sent > JobEnding.GRACE.toNanos());
-        boolean isStopping = plan.workers().isEmpty()
-                ? plan.processes().stream().anyMatch(sigtermNanos::containsKey)
-                : sigtermNanos.keySet().containsAll(plan.workers());
-        if (!isStopping) {
-            plan.processes().forEach(process -> sigtermNanos.put(process, now));
+    /** Whether the job is still saving after a SIGTERM, so that this one is only audited. */
+    private boolean skipsRepeatedSigterm(Job job, KillPlan plan, boolean isForced, Requester requester) {
+        if (isForced || sigterms.claim(plan)) {
+            return false;
         }
-        return !isStopping;
-    }
-
-    private synchronized void releaseSigterm(KillPlan plan) {
-        plan.processes().forEach(sigtermNanos::remove);
+        audit(requester, job, null, signalName(false), "already sent");
+        return true;
     }
 
     private static boolean hasExpired(Job job) {
@@ -290,8 +280,7 @@ public final class JobKiller {
         }
         Requester requester = Requester.of(caller);
         if (canSignal(caller, processes)) {
-            if (!isForced && !claimSigterm(plan)) {
-                audit(requester, job, null, signalName(false), ALREADY_SENT);
+            if (skipsRepeatedSigterm(job, plan, isForced, requester)) {
                 return;
             }
             for (RunningProcess process : processes) {
@@ -342,16 +331,14 @@ public final class JobKiller {
     /** Has the server send the signals. Returns the processes that got one, had already exited, or get theirs later. */
     List<RunningProcess> signal(Job job, KillPlan plan, boolean isForced, Requester requester)
             throws InterruptedException {
-        if (!isForced && !claimSigterm(plan)) {
-            audit(requester, job, null, signalName(false), ALREADY_SENT);
+        if (skipsRepeatedSigterm(job, plan, isForced, requester)) {
             return plan.processes();
         }
         SignalOrder order = SignalOrder.of(plan, isForced);
         JobEnding ending = new JobEnding(plan, order);
         List<RunningProcess> signaled = signalAll(job, order.first(), isForced, requester);
         if (signaled.size() < order.first().size()) {
-            // So that another try can succeed.
-            releaseSigterm(plan);
+            sigterms.release(plan);
         }
         signaled.addAll(order.later());
         if (!isForced) {

@@ -51,19 +51,19 @@ record KillPlan(
     private static final int SHORT_ID = 12;
 
     /**
-     * @param commands the {@code corelink run} that became the job, if the user may signal that account
-     * @param foreign the GPU processes of other jobs, and shells whose commands aren't followed
+     * @param roots what they start belongs to the job: its {@code corelink run}, or else its launchers, if the user may signal that account
+     * @param excluded what they start doesn't: the GPU processes of other jobs, and interactive shells
      */
     @Impure
-    record Bounds(List<RunningProcess> commands, Set<Long> foreign) {
+    record Bounds(List<RunningProcess> roots, Set<Long> excluded) {
         static final Bounds NONE = new Bounds(List.of(), Set.of());
 
         String run() {
-            return commands.isEmpty() ? "" : RunRequest.run(commands.getFirst());
+            return roots.isEmpty() ? "" : RunRequest.run(roots.getFirst());
         }
 
         Set<Long> shared() {
-            return withAncestors(foreign);
+            return withAncestors(excluded);
         }
     }
 
@@ -169,9 +169,9 @@ record KillPlan(
 
     /** The same plan, except that what a user types later in one of its interactive shells is left alone. */
     KillPlan withoutTypedCommands() {
-        Set<Long> foreign = new LinkedHashSet<>(bounds.foreign);
-        interactiveShells().forEach(shell -> foreign.add(shell.pid()));
-        return new KillPlan(processes, obstacle, workers, spared, new Bounds(bounds.commands, foreign));
+        Set<Long> excluded = new LinkedHashSet<>(bounds.excluded);
+        interactiveShells().forEach(shell -> excluded.add(shell.pid()));
+        return new KillPlan(processes, obstacle, workers, spared, new Bounds(bounds.roots, excluded));
     }
 
     List<RunningProcess> interactiveShells() {
@@ -182,12 +182,12 @@ record KillPlan(
 
     /** The job's processes now: those of {@code known} that are left, and what the job has started since. */
     List<RunningProcess> rescan(List<RunningProcess> known) {
-        Stream<RunningProcess> started = bounds.commands.stream()
-                .flatMap(command -> ofRun(command, bounds.foreign))
+        Stream<RunningProcess> started = bounds.roots.stream()
+                .flatMap(root -> ofRun(root, bounds.excluded))
                 .filter(process -> !spared.contains(process));
         List<RunningProcess> left = Stream.concat(known.stream().filter(RunningProcess::isThere), started)
                 .toList();
-        return tree(List.of(), left, bounds.foreign);
+        return tree(List.of(), left, bounds.excluded);
     }
 
     private static List<RunningProcess> processes(Stream<Owner> owners) {
@@ -196,7 +196,7 @@ record KillPlan(
                 .toList();
     }
 
-    /** The command, and what it has left running in the background.  */
+    /** The command, and what it has left running in the background. */
     private static Stream<RunningProcess> ofRun(RunningProcess command, Set<Long> foreign) {
         Set<Long> spared = ProcessTree.scan().below(foreign, Set.of());
         foreign.forEach(pid -> spared.addAll(ancestors(pid)));

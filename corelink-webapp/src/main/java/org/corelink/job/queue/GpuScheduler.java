@@ -144,7 +144,7 @@ final class GpuScheduler {
             Predicate<QueueJob> isAbsent,
             Moment now) {
         List<Lease> held = holders.stream().map(QueueJob::lease).toList();
-        Map<List<Object>, Set<Integer>> attainableByKind = new HashMap<>();
+        Map<RequestKind, Set<Integer>> attainableByKind = new HashMap<>();
         Function<QueueJob, Set<Integer>> attainable =
                 job -> attainableByKind.computeIfAbsent(kind(job.request), _ -> attainable(job.request, held));
         Predicate<QueueJob> couldStart = job -> !attainable.apply(job).isEmpty();
@@ -171,7 +171,7 @@ final class GpuScheduler {
                         .ifPresent(gpu -> given.put(job, List.of(gpu)));
             }
         }
-        Set<List<Object>> unsatisfied = new HashSet<>();
+        Set<RequestKind> unsatisfied = new HashSet<>();
         for (QueueJob job : line) {
             if (left.isEmpty() && shared.isEmpty()) {
                 break;
@@ -230,8 +230,10 @@ final class GpuScheduler {
     }
 
     /** Equal for requests that can use the same GPUs, of which a sweep has thousands. */
-    static List<Object> kind(GpuRequest request) {
-        return List.of(request.user(), request.count(), request.choice().key());
+    record RequestKind(String user, int count, Object choice) {}
+
+    static RequestKind kind(GpuRequest request) {
+        return new RequestKind(request.user(), request.count(), request.choice().key());
     }
 
     /** Removes what the job gets or keeps from {@code left}. Empty if that isn't enough. */

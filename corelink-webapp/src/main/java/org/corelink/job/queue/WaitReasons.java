@@ -11,7 +11,7 @@ import org.corelink.node.gpu.Gpu;
 
 /** Why jobs wait at one moment. It asks the scheduler once for all equal requests. */
 final class WaitReasons {
-    private final Map<List<Object>, WaitReason> known = new HashMap<>();
+    private final Map<GpuScheduler.RequestKind, WaitReason> known = new HashMap<>();
     private final GpuScheduler scheduler;
     private final QueueClients clients;
     private final List<Gpu> unassigned;
