@@ -2,7 +2,6 @@ package org.corelink.server.tomcat;
 
 import java.net.InetAddress;
 import org.apache.tomcat.util.net.NioChannel;
-import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.SSLHostConfig;
 import org.apache.tomcat.util.net.SocketEvent;
 import org.apache.tomcat.util.net.SocketProcessorBase;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * Chooses the certificate for browsers that open the console by its IP address, and so send no name. They get that of the site if it is
  * for an address. Local programs, such as the terminal commands, get that of the node.
  */
-final class AddressTls extends NioEndpoint {
+final class AddressTls extends HttpsEndpoint {
     /** To which address the connection goes whose handshake runs on this thread. */
     private final ThreadLocal<@Nullable String> address = new ThreadLocal<>();
 

@@ -1,7 +1,6 @@
 package org.corelink.server.tomcat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -9,10 +8,8 @@ import java.security.cert.X509Certificate;
 import org.apache.catalina.connector.Connector;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.apache.coyote.http2.Http2Protocol;
-import org.apache.tomcat.util.net.NioEndpoint;
 import org.apache.tomcat.util.net.SSLHostConfig;
 import org.apache.tomcat.util.net.SSLHostConfigCertificate;
-import org.apache.tomcat.util.net.TLSClientHelloExtractor;
 import org.corelink.server.config.MinimumTls;
 import org.corelink.server.config.ServerConfig;
 import org.corelink.shared.tls.SiteCertificate;
@@ -35,23 +32,12 @@ public final class TlsConnector {
     /** Between two requests: a browser's spare connections need not be made anew for every click. */
     private static final int IDLE_MILLIS = 60_000;
 
-    static {
-        // Tomcat has no setting for its response to a request without TLS, only this field.
-        TLSClientHelloExtractor.USE_TLS_RESPONSE = """
-            HTTP/1.1 400 Bad Request
-            Content-Type: text/plain;charset=UTF-8
-            Connection: close
-
-            CoreLink only accepts HTTPS on this port. Change http:// to https:// in the URL.
-            """.replace("\n", "\r\n").getBytes(StandardCharsets.US_ASCII);
-    }
-
     private TlsConnector() {}
 
     /** A connector that is not bound yet; it fails loudly when it cannot be. */
     public static Connector of(ServerConfig config, TlsFiles files) {
         Http11NioProtocol http11 = new RestingProtocol(
-                config.settings().access().certificate().isPresent() ? new AddressTls() : new NioEndpoint());
+                config.settings().access().certificate().isPresent() ? new AddressTls() : new HttpsEndpoint());
         http11.setSSLEnabled(true);
         Http2Protocol http2 = new CancellableHttp2();
         http2.setReadTimeout(STALLED_MILLIS);
