@@ -88,12 +88,7 @@ public record CommandStyle(Kind kind, String program, OptionalInt port) {
 
     /** Rewrites the commands in a message. A second call changes nothing. */
     public String apply(String message) {
-        // Over SSH, a clone isn't on the PATH, and the demo's node doesn't exist. These two commands find the node by
-        // themselves.
-        String text = kind != Kind.USER || equals(PLAIN)
-                ? message
-                : message.replaceAll("\\bssh \\S++ (?=corelink kill )", "")
-                        .replaceAll("\\bssh -t (\\S++) corelink run ", "corelink run --node $1 ");
+        String text = kind == Kind.USER ? withoutSsh(message) : message;
         return COMMAND.matcher(text).replaceAll(command -> {
             String verb = command.group(4);
             boolean needsPort = port.isPresent()
@@ -102,5 +97,11 @@ public record CommandStyle(Kind kind, String program, OptionalInt port) {
             return Matcher.quoteReplacement(command.group(1) + before(verb, command.group(2) != null) + " "
                     + command.group(3) + (needsPort ? " --port " + port.getAsInt() : ""));
         });
+    }
+
+    /** A user's own installation may not be on SSH's PATH, and the demo's node doesn't exist. These commands find the node by themselves. */
+    private String withoutSsh(String message) {
+        String text = message.replaceAll("\\bssh -t (\\S++) corelink run ", "corelink run --node $1 ");
+        return equals(PLAIN) ? text : text.replaceAll("\\bssh \\S++ (?=corelink kill )", "");
     }
 }

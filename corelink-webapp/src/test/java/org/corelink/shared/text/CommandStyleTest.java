@@ -27,6 +27,8 @@ class CommandStyleTest {
         clone;   Or run: sudo corelink login;    Or run: sudo '/my $lab/corelink' login
         clone;   ssh -t ws2 corelink run -n 1;   '/my $lab/corelink' run --node ws2 -n 1
         demo;    ssh demo corelink kill demo/2;  corelink kill --port 20001 demo/2
+        plain;   ssh -t ws2 corelink run -n 1;   corelink run --node ws2 -n 1
+        service; ssh -t ws2 corelink run -n 1;   ssh -t ws2 corelink run -n 1
         plain;   ssh ws2 corelink kill ws2/2;    ssh ws2 corelink kill ws2/2
         """)
     void commandsFitTheInstallation(String style, String written, String printed) {
