@@ -28,6 +28,9 @@ record TypedPeriod(@Nullable Instant start, PeriodEnd end) {
     /** Its last part is the offset of a zone. */
     private static final Pattern ISO = Pattern.compile("[0-9]{4}-[0-9]{2}-[0-9]{2}T.*", Pattern.CASE_INSENSITIVE);
 
+    /** The end of {@code tomorrow 9-17}. A lower number could be in the morning or in the afternoon. */
+    private static final Pattern LATE_HOUR = Pattern.compile("^(?:1[3-9]|2[0-4])$");
+
     private static final Pattern FROM = Pattern.compile("^(?:from|von|ab|de) ", Pattern.CASE_INSENSITIVE);
 
     /** Reservations begin this long from now at most. */
@@ -51,17 +54,22 @@ record TypedPeriod(@Nullable Instant start, PeriodEnd end) {
                 || ISO.matcher(typed).matches()
                 || TypedDuration.parse(typed).isPresent();
         while (!isEndOnly && between.find()) {
-            Optional<Instant> start = time(typed.substring(0, between.start()), now, zone);
+            Optional<Instant> start = time(typed.substring(0, between.start()), now, now, zone);
+            if (start.isEmpty()) {
+                continue;
+            }
             String rest = typed.substring(between.end());
-            boolean isLength = between.group().matches("(?i) (?:for|für|pour) ");
-            Optional<Instant> end = start.flatMap(from -> {
-                Optional<Instant> after = TypedDuration.parse(rest).map(from::plus);
-                return isLength && after.isPresent()
-                        ? after
-                        : time(rest, from, zone).or(() -> after);
-            });
+            boolean saysFor = between.group().matches("(?i) (?:for|für|pour) ");
+            String until = saysFor ? rest : LATE_HOUR.matcher(rest).replaceFirst("$0:00");
+            Optional<Instant> byLength = TypedDuration.parse(rest).map(start.get()::plus);
+            boolean isLength = saysFor && byLength.isPresent();
+            Optional<Instant> end =
+                    isLength ? byLength : time(until, start.get(), now, zone).or(() -> byLength);
             if (end.isPresent()) {
-                return checked(text, start.orElseThrow(), end.get(), now);
+                return checked(text, start.get(), end.get(), now);
+            }
+            if (TypedTime.hasDate(rest, now, zone)) {
+                throw endsTooEarly(rest, start.get(), now, zone);
             }
         }
         return new TypedPeriod(null, option.read(text, now, zone, Limit.RESERVATION));
@@ -69,23 +77,34 @@ record TypedPeriod(@Nullable Instant start, PeriodEnd end) {
 
     /** Reads {@code --from} with {@code --for} or {@code --until}. Of several possible times, the first one counts. */
     static TypedPeriod read(String from, TypedEnd option, String end, Instant now, ZoneRules zone) {
-        Instant start = time(TypedText.syntax(from), now, zone)
+        Instant start = time(TypedText.syntax(from), now, now, zone)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "\"" + from + "\" isn't a time in the future. Use a time such as 20:00 or 'tomorrow 9:00'"));
-        Instant until = time(end, start, zone)
-                .filter(_ -> option == TypedEnd.UNTIL)
-                .orElseGet(
-                        () -> option.read(end, start, zone, Limit.RESERVATION).from(start));
-        return checked(from, start, until, now);
+        boolean hasDate = TypedDuration.parse(end).isEmpty() && TypedTime.hasDate(end, now, zone);
+        Optional<Instant> until = option == TypedEnd.UNTIL || hasDate ? time(end, start, now, zone) : Optional.empty();
+        if (until.isEmpty() && hasDate) {
+            throw endsTooEarly(end, start, now, zone);
+        }
+        return checked(
+                from,
+                start,
+                until.orElseGet(
+                        () -> option.read(end, start, zone, Limit.RESERVATION).from(start)),
+                now);
     }
 
     /** The first time after {@code after}. A number such as a year is no time. */
-    private static Optional<Instant> time(String text, Instant after, ZoneRules zone) {
+    private static Optional<Instant> time(String text, Instant after, Instant now, ZoneRules zone) {
         return text.isEmpty() || text.matches("[0-9]{3,}")
                 ? Optional.empty()
-                : TypedTime.read(text, after, zone).stream()
+                : TypedTime.readAfter(text, after, now, zone).stream()
                         .filter(after::isBefore)
                         .findFirst();
+    }
+
+    private static IllegalArgumentException endsTooEarly(String end, Instant start, Instant now, ZoneRules zone) {
+        return new IllegalArgumentException("\"" + end + "\" isn't after the start, " + TypedTime.text(start, now, zone)
+                + ". Use a later end, or just a time such as 8:00");
     }
 
     private static TypedPeriod checked(String text, Instant start, Instant end, Instant now) {

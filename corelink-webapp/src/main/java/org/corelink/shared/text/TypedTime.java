@@ -47,10 +47,20 @@ public final class TypedTime {
      * @param zone of the person
      */
     public static List<Instant> read(String text, Instant now, ZoneRules zone) {
+        return readAfter(text, now, now, zone);
+    }
+
+    /** The same for the end of a period. Dates and words such as {@code tomorrow} count from today, but a weekday or a bare time from {@code start}. */
+    public static List<Instant> readAfter(String text, Instant start, Instant now, ZoneRules zone) {
         return parts(text, now, zone)
-                .flatMap(parts -> parts.next(now, zone).stream())
+                .flatMap(parts -> parts.next(parts.days() == null ? start : now, zone).stream())
                 .distinct()
                 .toList();
+    }
+
+    /** Whether the text has a date, or a word such as {@code tomorrow}. */
+    public static boolean hasDate(String text, Instant now, ZoneRules zone) {
+        return parts(text, now, zone).anyMatch(parts -> parts.days() != null);
     }
 
     /**

@@ -3,12 +3,15 @@ package org.corelink.job.reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.zone.ZoneRules;
+import java.util.List;
 import java.util.Objects;
+import org.corelink.shared.text.TypedEnd;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +36,7 @@ class TypedPeriodTest {
         Friday 18:00 to Monday 9:00   | 2026-12-25T18:00 | 2026-12-28T09:00
         tonight 20:00 for 12 h        | 2026-12-21T20:00 | 2026-12-22T08:00
         24.12. 9:00 - 24.12. 17:00    | 2026-12-24T09:00 | 2026-12-24T17:00
+        tomorrow 9-17                 | 2026-12-22T09:00 | 2026-12-22T17:00
         tomorrow 9:00-17:00           | 2026-12-22T09:00 | 2026-12-22T17:00
         """)
     void startAndEndAreRead(String text, String start, String end) {
@@ -61,5 +65,83 @@ class TypedPeriodTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> TypedPeriod.read("5.1. 9:00 - 5.1. 17:00", NOW, ZONE))
                 .withMessageContaining("more than 7 days");
+    }
+
+    /** Reads the pair as options and as one text, which must agree. */
+    private static Duration length(String from, String until, Instant now) {
+        List<TypedPeriod> periods = List.of(
+                TypedPeriod.read(from, TypedEnd.UNTIL, until, now, ZONE),
+                TypedPeriod.read(from + " to " + until, now, ZONE),
+                TypedPeriod.read(from + " - " + until, now, ZONE));
+        assertThat(periods).containsOnly(periods.getFirst());
+        Instant start = Objects.requireNonNull(periods.getFirst().start());
+        return Duration.between(start, periods.getFirst().end().from(start));
+    }
+
+    /** Berlin's clocks change in the nights after 27 March and 30 October 2027. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        2026-12-21T13:00:00Z | tomorrow 9:00   | tomorrow 18:00          | 9
+        2026-12-21T22:59:00Z | tomorrow 9:00   | tomorrow 18:00          | 9
+        2026-12-21T23:01:00Z | tomorrow 9:00   | tomorrow 18:00          | 9
+        2026-12-31T13:00:00Z | morgen 9 Uhr    | morgen 18 Uhr           | 9
+        2026-12-21T13:00:00Z | tomorrow        | tomorrow evening        | 13
+        2026-12-21T13:00:00Z | tonight         | tomorrow                | 11
+        2026-12-21T13:00:00Z | tomorrow 22:00  | day after tomorrow 6:00 | 8
+        2026-12-21T13:00:00Z | tomorrow 22:00  | 6:00                    | 8
+        2026-12-21T13:00:00Z | tomorrow 22:00  | midnight                | 2
+        2026-12-21T13:00:00Z | tomorrow 22:00  | tomorrow midnight       | 2
+        2026-12-21T13:00:00Z | 9:00            | tomorrow 18:00          | 9
+        2026-12-21T13:00:00Z | Monday 9:00     | Monday 18:00            | 9
+        2026-12-21T13:00:00Z | next Friday 9:00 | next Friday 18:00      | 9
+        2026-12-21T13:00:00Z | Saturday 18:00  | Tuesday 6:00            | 60
+        2027-03-27T13:00:00Z | tomorrow 9:00   | tomorrow 18:00          | 9
+        2027-03-27T13:00:00Z | tonight         | tomorrow 8:00           | 9
+        2027-03-27T13:00:00Z | tomorrow 1:00   | tomorrow 6:00           | 4
+        2027-10-30T13:00:00Z | tonight         | tomorrow 8:00           | 11
+        2027-10-30T13:00:00Z | tomorrow 1:00   | 6:00                    | 6
+        """)
+    void wordsForDaysCountFromToday(Instant now, String from, String until, int hours) {
+        assertThat(length(from, until, now)).isEqualTo(Duration.ofHours(hours));
+    }
+
+    @Test
+    void everyPairOfWordsHasTheDaysBetweenThemOrIsRefused() {
+        List<List<String>> days = List.of(
+                List.of("today", "heute", "aujourd'hui", "21.12."),
+                List.of("tomorrow", "morgen", "demain", "22 Dec"),
+                List.of("day after tomorrow", "übermorgen", "après-demain", "23.12."));
+        for (int first = 0; first < days.size(); first++) {
+            for (int last = 0; last < days.size(); last++) {
+                for (String from : days.get(first)) {
+                    for (String until : days.get(last)) {
+                        checkPair(
+                                from + " 16:00",
+                                until + " 18:00",
+                                Duration.ofDays(last - first).plusHours(2));
+                    }
+                }
+            }
+        }
+    }
+
+    private static void checkPair(String from, String until, Duration expected) {
+        if (expected.isPositive()) {
+            assertThat(length(from, until, NOW)).as("%s to %s", from, until).isEqualTo(expected);
+            return;
+        }
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> TypedPeriod.read(from, TypedEnd.UNTIL, until, NOW, ZONE))
+                .withMessageContaining("isn't after the start");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> TypedPeriod.read(from + " to " + until, NOW, ZONE))
+                .withMessageContaining("isn't after the start");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tomorrow 18:00, 9", "8h, 8", "1-12, 36", "2 days, 48"})
+    void forTakesADurationOrADay(String end, int hours) {
+        TypedPeriod period = TypedPeriod.read("tomorrow 9:00", TypedEnd.FOR, end, NOW, ZONE);
+        assertThat(period.end().minutes(Objects.requireNonNull(period.start()))).isEqualTo(60 * hours);
     }
 }
