@@ -37,6 +37,12 @@ public final class MetricHistory {
     /** Values that are kept: an hour. */
     static final int STEPS = 360;
 
+    /**
+     * Simulated nodes whose past hour is computed in one step. Jobs and alerts are updated on the same thread, and would wait for most of a
+     * minute with 254 nodes.
+     */
+    private static final int MAX_REPLAYS = 24;
+
     private final Map<NodeId, NodeTracks> nodes = new HashMap<>();
     private final Function<NodeId, List<NodeState>> earlier;
 
@@ -96,7 +102,12 @@ public final class MetricHistory {
                 .filter(node -> node.isAlive() || step - stepAt(node.heardNanos()) < STEPS)
                 .toList();
         nodes.keySet().retainAll(recent.stream().map(NodeView::id).collect(Collectors.toSet()));
+        int replays = 0;
         for (NodeView node : recent) {
+            boolean needsReplay = node.state().simulated() && !nodes.containsKey(node.id());
+            if (needsReplay && ++replays > MAX_REPLAYS) {
+                continue;
+            }
             nodes.computeIfAbsent(node.id(), id -> begin(id, step)).set(slot(step), node);
         }
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -228,5 +229,22 @@ class MetricHistoryTest {
 
     private List<Long> steps(long... nanos) {
         return Arrays.stream(nanos).mapToObj(history::stepAt).toList();
+    }
+
+    @Test
+    void pastOfManySimulatedNodesIsComputedOverSeveralSteps() {
+        List<NodeId> replayed = new ArrayList<>();
+        MetricHistory simulated = new MetricHistory(id -> {
+            replayed.add(id);
+            return List.of();
+        });
+        NodeView[] nodes = IntStream.range(0, 30)
+                .mapToObj(number -> Views.node("sim" + number, 10))
+                .map(node -> Views.saying(node, Views.simulated(node.state())))
+                .toArray(NodeView[]::new);
+        simulated.add(Views.view(1, nodes), 100, START);
+        assertThat(replayed).hasSize(24);
+        simulated.add(Views.view(2, nodes), 101, START.plus(MetricHistory.STEP));
+        assertThat(replayed).hasSize(30).doesNotHaveDuplicates();
     }
 }
