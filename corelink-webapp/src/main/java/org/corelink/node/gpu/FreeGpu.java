@@ -1,6 +1,7 @@
 package org.corelink.node.gpu;
 
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +36,27 @@ public final class FreeGpu {
     /** When each GPU was last in use, by index. */
     private final Map<Integer, Long> busyNanos = new HashMap<>();
 
+    /** Since when each GPU has been {@linkplain #isIdle idle}, by index. */
+    private final Map<Integer, Long> idleNanos = new HashMap<>();
+
     /** Nothing was observed yet. Used by one thread. */
     public FreeGpu() {}
 
-    /** The GPUs of this node, each with the availability that the node reports. The time before the first call counts as unused. */
+    /** The GPUs of this node, each with the availability and the idle time that the node reports. The time before the first call counts as unused. */
     public List<Gpu> mark(List<Gpu> gpus, long nowNanos) {
-        return gpus.stream().map(gpu -> mark(gpu, nowNanos)).toList();
+        return gpus.stream()
+                .map(gpu -> withIdleTime(mark(gpu, nowNanos), nowNanos))
+                .toList();
+    }
+
+    private Gpu withIdleTime(Gpu gpu, long nowNanos) {
+        if (!isIdle(gpu)) {
+            idleNanos.remove(gpu.index());
+            return gpu;
+        }
+        long since = idleNanos.computeIfAbsent(gpu.index(), _ -> nowNanos);
+        Duration idle = Duration.ofNanos(nowNanos - since).truncatedTo(ChronoUnit.MINUTES);
+        return idle.isPositive() ? gpu.with(GpuMetric.IDLE_SECONDS, (int) idle.toSeconds()) : gpu;
     }
 
     private Gpu mark(Gpu gpu, long nowNanos) {

@@ -183,7 +183,15 @@ public enum GpuMetric {
             "tensorActivePercent",
             "Fraction of time during which the SMs ran tensor operations"),
     DRAM_ACTIVITY(
-            "dram", 156, Unit.PERCENT, 0, 100, "dramActivePercent", "Fraction of the GPU memory bandwidth in use");
+            "dram", 156, Unit.PERCENT, 0, 100, "dramActivePercent", "Fraction of the GPU memory bandwidth in use"),
+    IDLE_SECONDS(
+            "idlefor",
+            160,
+            Unit.NUMBER,
+            1,
+            Integer.MAX_VALUE,
+            "idleSeconds",
+            "Seconds allocated but idle, in whole minutes, and at most since CoreLink started");
 
     /** The main metrics: every node publishes them, also where space is short. */
     public static final List<GpuMetric> MAIN = Arrays.stream(values())

@@ -2,6 +2,7 @@ package org.corelink.node.gpu;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -186,5 +187,25 @@ class FreeGpuTest {
     @Test
     void decisionOfTheNodeCountsMoreThanItsNewestReading() {
         assertThat(isFree(gpu(0, 0, List.of()).withFree(false))).isFalse();
+    }
+
+    private static @Nullable Integer idleSeconds(FreeGpu watch, Gpu gpu, int second) {
+        return watch.mark(List.of(gpu), Duration.ofSeconds(second).toNanos())
+                .getFirst()
+                .reading()
+                .value(GpuMetric.IDLE_SECONDS);
+    }
+
+    @Test
+    void idleTimeCountsWholeMinutesSinceTheLastLoad() {
+        FreeGpu watch = new FreeGpu();
+        Gpu held = gpu(0, 9_000, TRAINING);
+        assertThat(idleSeconds(watch, held, 0)).isNull();
+        assertThat(idleSeconds(watch, held, 59)).isNull();
+        assertThat(idleSeconds(watch, held, 179)).isEqualTo(120);
+        assertThat(idleSeconds(watch, gpu(80, 9_000, TRAINING), 180)).isNull();
+        assertThat(idleSeconds(watch, held, 190)).isNull();
+        assertThat(idleSeconds(watch, held, 250)).isEqualTo(60);
+        assertThat(idleSeconds(watch, gpu(0, 0, List.of()), 900)).as("free").isNull();
     }
 }
