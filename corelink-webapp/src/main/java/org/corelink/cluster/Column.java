@@ -162,6 +162,13 @@ public final class Column implements Comparable<Column> {
     public static final Column FREE =
             ofNode("free", Shown.OPTIONAL, count(row -> NodeCells.free(row.node())), node -> NodeCells.freeGpus(node));
 
+    /** Number of jobs in the node's queue. */
+    public static final Column QUEUED = ofNode(
+            "queued",
+            Shown.OPTIONAL,
+            Amount.of(Unit.NUMBER, row -> NodeCells.queueLength(row.node())),
+            NodeCells::queue);
+
     public static final Column USER = new Column(
             "user",
             Shown.OPTIONAL,
@@ -313,7 +320,8 @@ public final class Column implements Comparable<Column> {
             RUN,
             PROBLEM,
             NETWORK,
-            DISK_IO);
+            DISK_IO,
+            QUEUED);
     private static final Map<String, Column> BY_KEY =
             ALL.stream().collect(Collectors.toUnmodifiableMap(Column::key, Function.identity()));
 

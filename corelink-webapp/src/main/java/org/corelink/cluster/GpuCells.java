@@ -14,6 +14,7 @@ import org.corelink.node.gpu.PcieLink;
 import org.corelink.node.gpu.PcieLink.PcieLinks;
 import org.corelink.node.gpu.ThrottleReason;
 import org.corelink.node.reservation.Reservation;
+import org.corelink.node.reservation.Reservation.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /** The cells of a GPU that are more than a number with its unit. */
@@ -131,15 +132,12 @@ final class GpuCells {
 
     /** Who uses the GPU: {@code "anna, ben"}, {@code "free"}, or why it is not. A flag names who else has reserved it. */
     static Cell users(Row row) {
-        if (row.isStarting()) {
-            return Cell.of(String.join(", ", row.holders())).withHint("starting");
-        }
-        Cell users = processUsers(row);
-        List<String> names = row.users();
+        List<String> names = row.isStarting() ? jobOwners(row) : row.users();
+        Cell users = row.isStarting() ? Cell.of(String.join(", ", names)).withHint("starting") : processUsers(row);
         List<Reservation> known = row.reservations().stream()
                 .filter(each -> !each.isUnidentified())
                 .toList();
-        if (known.isEmpty()) {
+        if (known.stream().allMatch(each -> each.scheduler() == Scheduler.CORELINK && names.contains(each.user()))) {
             return users;
         }
         String others = known.stream()
@@ -150,6 +148,14 @@ final class GpuCells {
         String flag = others.isEmpty() ? "" : FLAG + " " + others;
         String text = names.isEmpty() ? flag : (users.text() + " " + flag).strip();
         return Cell.of(text).withHint("reserved for " + reserved(row).text());
+    }
+
+    private static List<String> jobOwners(Row row) {
+        return row.reservations().stream()
+                .filter(Reservation::job)
+                .map(Reservation::user)
+                .distinct()
+                .toList();
     }
 
     /** For whom the GPU is reserved: {@code "anna until 18:00, unused since 14:10"}. The hint has the purpose. */
@@ -193,7 +199,9 @@ final class GpuCells {
             return Cell.of(WireText.program(String.valueOf(ended)));
         }
         return switch (reason) {
-            case NODE_OFFLINE, PROCESS, FAULT, UNSPECIFIED -> processes == null ? UNKNOWN_USER : Cell.NONE;
+            case NODE_OFFLINE, UNSPECIFIED -> processes == null ? UNKNOWN_USER : Cell.NONE;
+            case PROCESS -> Cell.of("in use").withHint(processes == null ? UNKNOWN_USER.hint() : "");
+            case FAULT -> Cell.of("faulty");
             case JOB, RESERVED -> Cell.of(FLAG + " reserved").withHint(reason.describe());
             case UNLISTED_LOAD, UNLISTED_MEMORY -> Cell.of("in use").withHint(reason.describe());
             case DESKTOP -> Cell.of("desktop").withHint(reason.describe());

@@ -109,6 +109,22 @@ final class NodeCells {
         return free == null || free == 0 ? Cell.NONE : Cell.of(free + " free");
     }
 
+    /** How many jobs wait in CoreLink's queue there; null if that is unknown or outdated. */
+    static @Nullable Double queueLength(NodeView node) {
+        return node.membership() == MemberState.ONLINE ? node.state().value(NodeMetric.WAITING) : null;
+    }
+
+    static boolean hasQueue(NodeView node) {
+        Double length = queueLength(node);
+        return length != null && length > 0;
+    }
+
+    /** {@code "12 queued"}; empty unless jobs are known to wait. */
+    static Cell queue(NodeView node) {
+        Double length = queueLength(node);
+        return Cell.of(length == null || length == 0 ? "" : Quantity.count(length.longValue()) + " queued");
+    }
+
     /** The fastest link; the hint lists all of them. */
     static Cell link(NodeState state) {
         return Quantity.link(state.linkMbit(), state.linkMaxMbit())

@@ -21,6 +21,7 @@ import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
+import org.corelink.node.gpu.FreeGpu;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuReading;
 import org.corelink.node.gpu.GpuSample;
@@ -71,6 +72,7 @@ public record NodeColumn(String key, Function<NodeView, Cell> cell, Function<Nod
                     "model", NodeColumn::models, node -> Rank.of(models(node).text())),
             new NodeColumn("util", node -> Cell.of(tiles(node)), node -> Rank.of(load(node))),
             FREE,
+            new NodeColumn("queued", NodeCells::queue, node -> Rank.of(NodeCells.queueLength(node))),
             new NodeColumn(
                     "user", NodeColumn::users, node -> Rank.of(users(node).text())),
             new NodeColumn("temp", NodeColumn::temperature, node -> Rank.of(highest(node))),
@@ -190,7 +192,8 @@ public record NodeColumn(String key, Function<NodeView, Cell> cell, Function<Nod
             return UNKNOWN;
         }
         Integer percent = gpu.reading().utilizationPercent();
-        return row.isIdle()
+        boolean isUnusedByItsJob = row.isStarting() && percent != null && percent < FreeGpu.BUSY_PERCENT;
+        return row.isIdle() || isUnusedByItsJob
                 ? HELD
                 : Objects.requireNonNullElse(percent, UNKNOWN).toString();
     }

@@ -178,9 +178,15 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
         return users().stream().map(Pods::account).distinct().toList();
     }
 
-    /** Whether only {@code corelink run} holds the GPU, for a job that has no process on it yet. */
+    /** Whether {@code corelink run} holds the GPU for a job that has no process on it yet. Somebody may have reserved it too. */
     public boolean isStarting() {
-        return isKept() && reservations().stream().allMatch(each -> each.scheduler() == Reservation.Scheduler.CORELINK);
+        return isKept()
+                && reservations().stream()
+                        .filter(Reservation::job)
+                        .map(Reservation::scheduler)
+                        .distinct()
+                        .toList()
+                        .equals(List.of(Reservation.Scheduler.CORELINK));
     }
 
     /** The programs that compute on the GPU, as scripts get them. */

@@ -26,7 +26,7 @@ public final class Summary {
 
     private Summary() {}
 
-    /** The figures that pages show live, by key: {@code gpus} and {@code memoryPercent} complete others. */
+    /** The figures that pages show live, by key: {@code gpus} completes {@code free}. */
     public static SequencedMap<String, String> of(ClusterView view) {
         Total power = new Total(GpuMetric.POWER);
         Total used = new Total(GpuMetric.MEMORY_USED);
@@ -52,10 +52,14 @@ public final class Summary {
         figures.put("free", Quantity.count(free));
         figures.put("gpus", (hasUnlistedGpus ? AT_LEAST : "") + Quantity.count(gpus));
         figures.put("memory", inWords(used, memory));
-        figures.put("memoryPercent", Long.toString(memory.sum == 0 ? 0 : 100 * used.sum / memory.sum));
         figures.put("power", power.inWords(Quantity::watts));
         figures.put("online", online(view).count() + " / " + view.nodes().size());
         return figures;
+    }
+
+    /** What follows the number of nodes with alerts. */
+    public static String attentionText(int nodes) {
+        return nodes == 1 ? "needs attention" : "need attention";
     }
 
     private static Stream<NodeView> online(ClusterView view) {

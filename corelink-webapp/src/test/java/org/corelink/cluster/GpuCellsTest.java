@@ -175,7 +175,7 @@ class GpuCellsTest {
     @Test
     void aProcessThatHasEndedButHoldsMemoryIsNamed() {
         assertThat(GpuCells.users(row(GpuProcess.Owner.ENDED))).isEqualTo(Cell.of("exited, memory not freed"));
-        assertThat(GpuCells.users(row(GpuProcess.Owner.UNKNOWN))).isEqualTo(Cell.NONE);
+        assertThat(GpuCells.users(row(GpuProcess.Owner.UNKNOWN))).isEqualTo(Cell.of("in use"));
         assertThat(GpuCells.users(row(GpuProcess.Owner.ENDED, GpuProcess.Owner.ofProgram("anna", "vllm", 1L))))
                 .isEqualTo(Cell.of("anna"));
     }

@@ -31,7 +31,6 @@ class SummaryTest {
                 .containsEntry("gpus", "4")
                 .containsEntry("free", "0")
                 .containsEntry("memory", "48.0 / 96 GB")
-                .containsEntry("memoryPercent", "50")
                 .containsEntry("power", "1.2 kW");
     }
 

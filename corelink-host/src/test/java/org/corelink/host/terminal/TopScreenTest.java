@@ -46,12 +46,12 @@ class TopScreenTest {
                 .isEqualTo("""
                     CoreLink ws1 · 3 nodes: 2 online, 1 offline · 1 of 3 GPUs free          14:03:27
                     All 5 rows · sorted by node · 2 nodes need attention
-                    NODE   GPU STATUS      TYPE       UTIL        MEM  TEMP USER  JOB
-                    ws1      0 busy        RTX 4090    97% 12.0/24.0G  71°C anna  train.py
-                             1 free        RTX 4090    n/a  0.2/24.0G  91°C –     –
-                             2 reserved    RTX 4090     0%  0.2/24.0G  35°C ben   ⚑ until 18:00
+                    NODE   GPU STATUS      TYPE       UTIL        MEM USER    TIME JOB
+                    ws1      0 busy        RTX 4090    97% 12.0/24.0G anna    2h5m train.py
+                             1 free        RTX 4090    n/a  0.2/24.0G –          – –
+                             2 reserved    RTX 4090     0%  0.2/24.0G ben        – ⚑ until 18:00
                       ! GPU 1 is overheating
-                    ws2      0 offline 12s RTX A6000   12%  1.0/48.0G  40°C n/a   n/a
+                    ws2      0 offline 12s RTX A6000   12%  1.0/48.0G n/a      n/a n/a
                       ! Offline
                      q quit  / search  ←→ sort  r reverse  v GPUs/nodes  ! alerts first    1-4 of 5\
                     """);
@@ -132,7 +132,7 @@ class TopScreenTest {
         TopScreen screen = screen(sorted, data(Listings.small()), new Size(80, 24));
         assertThat(line(screen, "91°C").toString()).startsWith("ws1");
         assertThat(text(screen)).contains("TEMP▼");
-        assertThat(line(screen(START, data(Listings.small()), new Size(80, 24)), "91°C")
+        assertThat(line(screen(START, data(Listings.small()), new Size(80, 24)), "1 free")
                         .toString())
                 .startsWith("   ");
     }

@@ -1,5 +1,6 @@
 package org.corelink.feature.terminal;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.zone.ZoneRules;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import org.corelink.cluster.ClusterTotals;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.GpuStatus;
+import org.corelink.cluster.GpuTimes;
 import org.corelink.cluster.Meaning.Amount;
 import org.corelink.cluster.Meaning.Words;
 import org.corelink.cluster.NodeView;
@@ -27,6 +29,7 @@ import org.corelink.node.gpu.Gpu;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.EnumWords;
 import org.corelink.ui.page.ReaderZone;
+import org.corelink.ui.table.CellText;
 import org.corelink.ui.table.Listing;
 import org.corelink.ui.table.Listing.ListedRow;
 import org.corelink.ui.table.Listing.RowAlert;
@@ -49,6 +52,7 @@ record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, I
     Listing build(RowSelection selection, String user) {
         List<Row> all = Row.of(view);
         Set<Column> columns = TableColumns.needed(selection.columns());
+        columns.add(Column.QUEUED);
         Map<NodeId, List<NodeAlert>> byNode = alerts.stream().collect(Collectors.groupingBy(NodeAlert::node));
         List<ListedRow> rows = selection.rows(all, new SearchContext(nowNanos, user)).stream()
                 .map(row -> new ListedRow(
@@ -108,9 +112,17 @@ record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, I
             values.put(ListedRow.GPU_STATUS, GpuStatus.of(row, availability).word());
             if (row.reading().processes() != null) {
                 values.put(ListedRow.JOB, row.programText());
+            }
+            if (row.reading().processes() != null || row.isStarting()) {
                 values.put(ListedRow.JOB_TITLE, Column.RUN.cell(row).text());
             }
-            if (row.isStarting()) {
+            GpuTimes.nextPlan(row)
+                    .ifPresent(plan -> values.put(ListedRow.PLAN, plan.user() + " from " + time(plan.start())));
+            List<String> times = GpuTimes.of(row).describe(ListingBuilder::duration);
+            if (!times.isEmpty()) {
+                values.put(ListedRow.TIMES, String.join(", ", times));
+            }
+            if (row.isStarting() && row.reservations().stream().allMatch(Reservation::job)) {
                 values.put(ListedRow.STARTING, "starting");
             }
             availability
@@ -129,6 +141,11 @@ record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, I
             }
         });
         return values;
+    }
+
+    /** These times are only known to the minute. */
+    private static String duration(Duration time) {
+        return time.toMinutes() == 0 ? "<1m" : CellText.duration(time.toSeconds());
     }
 
     /** {@code "until 18:00"}, or {@code "ben until 18:00"} if the user column has somebody else. */

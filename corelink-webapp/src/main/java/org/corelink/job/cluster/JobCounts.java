@@ -1,9 +1,6 @@
 package org.corelink.job.cluster;
 
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.corelink.cluster.Quantity;
 
 /**
@@ -11,32 +8,33 @@ import org.corelink.cluster.Quantity;
  *
  * @param running including the stalled ones
  * @param failed in the last 24 hours, including those whose script hid a crash
+ * @param isComplete whether the jobs of all busy nodes are known
  */
-public record JobCounts(long running, long queued, long failed) {
+public record JobCounts(long running, long queued, long failed, boolean isComplete) {
     public boolean isEmpty() {
         return running + queued + failed == 0;
     }
 
-    /** {@code "10 running · 11 queued · 6 failed"}. */
+    /** {@code "10 running · 11 queued · 6 failed"}, with the known jobs. Scripts parse it from {@code corelink status}. */
     public String text() {
-        return runningText() + (queued + failed == 0 ? "" : " · " + othersText());
+        return Quantity.count(running) + " " + othersText();
     }
 
+    /** The number of running jobs on the dashboard: {@code "10"}, {@code "≥ 10"}, or {@code "?"} if none of them is known. */
     public String runningText() {
-        return Quantity.count(running) + " running";
+        if (isComplete) {
+            return Quantity.count(running);
+        }
+        return running == 0 ? "?" : "≥ " + Quantity.count(running);
     }
 
-    /** It leaves out what is zero, because the jobs that wait in Slurm aren't counted. */
+    /** What follows that number. It leaves out what is zero, because the jobs that wait in Slurm aren't counted. */
     public String othersText() {
-        return queued + failed == 0
-                ? "Jobs"
-                : Stream.of(count(queued, " queued"), count(failed, " failed"))
-                        .flatMap(Optional::stream)
-                        .collect(Collectors.joining(" · "));
+        return "running" + count(queued, " queued") + count(failed, " failed");
     }
 
-    private static Optional<String> count(long jobs, String word) {
-        return jobs == 0 ? Optional.empty() : Optional.of(Quantity.count(jobs) + word);
+    private static String count(long jobs, String word) {
+        return jobs == 0 ? "" : " · " + Quantity.count(jobs) + word;
     }
 
     /** For the dashboard's live updates. */

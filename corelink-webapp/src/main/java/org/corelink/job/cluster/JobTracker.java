@@ -24,6 +24,7 @@ import org.corelink.job.JobState;
 import org.corelink.node.JobTitle;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeState;
+import org.corelink.node.gpu.Availability.Reason;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the records of all nodes into the jobs of the cluster, and watches the running ones for stalls. Thread-safe. */
@@ -76,7 +77,7 @@ public final class JobTracker {
         return state.withJobTitles(titles.getOrDefault(node, List.of()));
     }
 
-    private static JobTitle title(Job job, JobPart part) {
+    private static JobTitle title(Job job, JobPart part, Instant now) {
         List<JobRecord.GpuUse> gpus =
                 part.record().gpus().stream().filter(gpu -> gpu.left() == null).toList();
         return new JobTitle(
@@ -84,7 +85,13 @@ public final class JobTracker {
                 job.shortId(),
                 gpus.stream().map(JobRecord.GpuUse::index).toList(),
                 gpus.stream().flatMap(gpu -> gpu.pids().stream()).toList(),
-                job.options().isShared());
+                job.options().isShared(),
+                minutesBetween(job.start(), now),
+                job.deadline().map(deadline -> minutesBetween(now, deadline)).orElse(null));
+    }
+
+    private static Duration minutesBetween(Instant start, Instant end) {
+        return Duration.ofMinutes(Math.max(0, Duration.between(start, end).toMinutes()));
     }
 
     public JobCounts counts(ClusterView view) {
@@ -103,9 +110,12 @@ public final class JobTracker {
                     .count();
             failures = Map.entry(current.time, failed);
         }
-        long running = current.open.stream()
-                .filter(status -> status.job().hasStarted())
-                .count();
+        // Nobody knows what has become of an offline node's jobs.
+        List<JobStatus> known = current.open.stream()
+                .filter(status -> status.state() != JobState.UNKNOWN)
+                .toList();
+        long running =
+                known.stream().filter(status -> status.job().hasStarted()).count();
         // Nodes of earlier releases only publish the length of their queue.
         long withoutRecords = view.nodes().stream()
                 .filter(node -> node.isAlive()
@@ -115,7 +125,19 @@ public final class JobTracker {
                 .mapToLong(node ->
                         Math.round(Objects.requireNonNullElse(node.state().value(NodeMetric.WAITING), 0.0)))
                 .sum();
-        return new JobCounts(running, current.open.size() - running + withoutRecords, failures.getValue());
+        return new JobCounts(
+                running,
+                known.size() - running + withoutRecords,
+                failures.getValue(),
+                view.nodes().stream().noneMatch(this::hasUnlistedJobs));
+    }
+
+    /** Its jobs may be hidden, as in an unencrypted cluster, or may not have arrived yet. */
+    private boolean hasUnlistedJobs(NodeView node) {
+        return node.isAlive()
+                && !titles.containsKey(node.id())
+                && node.state().gpus().stream()
+                        .anyMatch(gpu -> node.availability(gpu).has(Reason.PROCESS));
     }
 
     /** The GPUs that seem to fail a user's jobs. Only the {@linkplain GpuPause#isActive active} ones are paused now. */
@@ -258,7 +280,7 @@ public final class JobTracker {
                 .forEach(job -> job.parts().stream()
                         .filter(part -> !part.record().isOver())
                         .forEach(part -> named.computeIfAbsent(part.node(), _ -> new ArrayList<>())
-                                .add(title(job, part))));
+                                .add(title(job, part, now.time()))));
         titles = named;
         open.sort(Comparator.comparingInt(status -> -status.job().gpus().size()));
         lists = new Lists(List.copyOf(open), ended(jobs.stream(), online, since, now.time()), online, now.time());

@@ -3,6 +3,7 @@ package org.corelink.job.queue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuProcess;
@@ -151,6 +153,18 @@ public final class ReservationBook {
      * @param isOperator whether the user may end the reservations of others
      */
     public synchronized ReservationAnswer apply(ReservationRequest request, boolean isOperator) {
+        return apply(request, isOperator, leases);
+    }
+
+    /**
+     * Starts a reservation that was made ahead of time. Jobs of {@code corelink run} go on, but it can't wait for them: in a busy queue, the
+     * next job would get each GPU first.
+     */
+    public synchronized ReservationAnswer begin(ReservationRequest request) {
+        return apply(request, false, List::of);
+    }
+
+    private ReservationAnswer apply(ReservationRequest request, boolean isOperator, Supplier<List<Lease>> obstacles) {
         Set<Integer> present = Set.copyOf(present());
         Instant now = clock.get().time();
         // What a job hides for a time stays reserved after its end.
@@ -162,7 +176,8 @@ public final class ReservationBook {
         }
         ReservationAnswer answer = withJobs(
                         stored.all(),
-                        allocated(leases.get().stream().map(Lease::reservation).toList(), now))
+                        allocated(
+                                obstacles.get().stream().map(Lease::reservation).toList(), now))
                 .apply(request, present, isOperator, now)
                 .answer();
         // A job on reserved GPUs doesn't keep their owner from extending or releasing the reservation.
@@ -187,13 +202,20 @@ public final class ReservationBook {
                 .toList();
     }
 
-    /** Jobs replace reservations of the same GPUs. */
+    /** Slurm's jobs and pods replace reservations of the same GPUs. Under a job of {@code corelink run}, one stays listed, after that job. */
     private static Reservations withJobs(List<Reservation> reservations, List<Reservation> allocated) {
-        List<Integer> taken =
-                allocated.stream().flatMap(job -> job.gpus().stream()).toList();
-        return new Reservations(Stream.concat(
-                        reservations.stream().flatMap(each -> each.without(taken).stream()), allocated.stream())
-                .toList());
+        Map<Boolean, List<Integer>> gpusByOwnQueue = allocated.stream()
+                .collect(Collectors.partitioningBy(
+                        job -> job.scheduler() == Reservation.Scheduler.CORELINK,
+                        Collectors.flatMapping(job -> job.gpus().stream(), Collectors.toList())));
+        List<Reservation> all = new ArrayList<>();
+        List<Reservation> underJobs = new ArrayList<>();
+        reservations.stream()
+                .flatMap(each -> each.without(gpusByOwnQueue.get(false)).stream())
+                .forEach(each -> (each.hasAny(gpusByOwnQueue.get(true)) ? underJobs : all).add(each));
+        all.addAll(allocated);
+        all.addAll(underJobs);
+        return new Reservations(all);
     }
 
     private boolean store(List<Reservation> all) {

@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.corelink.cluster.GpuTimes;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
 import org.corelink.cluster.search.Query;
@@ -15,6 +17,9 @@ import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.host.GpuVendor;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
+import org.corelink.node.reservation.Reservation;
 
 /**
  * Chooses the GPUs for a reservation.
@@ -28,11 +33,18 @@ record GpuPicker(Booking booking, Query query, Instant now, SearchContext contex
         return query.at(context).test(new Row(node, gpu));
     }
 
+    /** How likely a GPU is to be free at the start, the best first. */
+    private enum Outlook {
+        FREE,
+        FREE_IN_TIME,
+        IN_USE
+    }
+
     /** The largest group of a node's GPUs that can be reserved and used together, the best first. */
     List<Gpu> available(NodeView node) {
         List<Gpu> gpus = node.state().gpus().stream()
                 .filter(gpu -> suits(node, gpu) && isAvailable(node, gpu))
-                .sorted(Comparator.comparing((Gpu gpu) -> !node.isFree(gpu))
+                .sorted(Comparator.comparing((Gpu gpu) -> outlook(node, gpu))
                         .thenComparingInt(gpu -> new Row(node, gpu).severity()))
                 .toList();
         return GpuVendor.together(gpus).stream()
@@ -40,19 +52,26 @@ record GpuPicker(Booking booking, Query query, Instant now, SearchContext contex
                 .orElse(List.of());
     }
 
-    /** The best GPUs of a node that has enough. */
+    /** The best GPUs of a node that has enough. Their outlook matters more than the links between them. */
     List<Gpu> pick(NodeView node, int count) {
+        List<Gpu> available = available(node);
+        Outlook best = outlook(node, available.getFirst());
+        List<Gpu> equals =
+                available.stream().filter(gpu -> outlook(node, gpu) == best).toList();
         return new GpuSelection(node.state().gpus(), node::isFree, gpu -> new Row(node, gpu).severity())
-                .pick(available(node), count)
+                .pick(equals.size() >= count ? equals : available.subList(0, count), count)
                 .orElseThrow();
     }
 
-    /** The nodes with enough GPUs: this one first, then healthy ones, then those with the fewest GPUs to spare. */
+    /** The nodes with enough GPUs. Those whose GPUs will be free come first, then this one, healthy ones, and those with the fewest to spare. */
     List<NodeView> candidates(List<NodeView> nodes, int count) {
+        Function<NodeView, Outlook> worst =
+                node -> outlook(node, available(node).get(count - 1));
         return nodes.stream()
                 .filter(node -> available(node).size() >= count)
-                .sorted(Comparator.comparing((NodeView node) -> !node.self())
-                        .thenComparing(node -> !node.isFree(available(node).get(count - 1)))
+                .sorted(Comparator.comparing((NodeView node) -> worst.apply(node) == Outlook.IN_USE)
+                        .thenComparing(node -> !node.self())
+                        .thenComparing(worst)
                         .thenComparingInt(NodeView::severity)
                         .thenComparingInt(node -> available(node).size()))
                 .toList();
@@ -61,7 +80,7 @@ record GpuPicker(Booking booking, Query query, Instant now, SearchContext contex
     /** Future reservations on this GPU that overlap the period, including the user's own. */
     Stream<Plan> conflicts(NodeView node, Gpu gpu) {
         Instant end = start().plus(Duration.ofMinutes(booking.request().minutes()));
-        return PlanReading.of(node).plans().stream()
+        return PlanReading.of(node.state()).plans().stream()
                 .filter(plan -> plan.gpus().contains(gpu.index())
                         && plan.start().isBefore(end)
                         && plan.end().isAfter(start()));
@@ -71,7 +90,7 @@ record GpuPicker(Booking booking, Query query, Instant now, SearchContext contex
         return Objects.requireNonNullElse(booking.start(), now);
     }
 
-    /** For a later start, a GPU may still be reserved, as long as that reservation ends in time. */
+    /** A later start only conflicts with other reservations, whatever runs on the GPU now. */
     private boolean isAvailable(NodeView node, Gpu gpu) {
         if (conflicts(node, gpu).findAny().isPresent()) {
             return false;
@@ -82,14 +101,34 @@ record GpuPicker(Booking booking, Query query, Instant now, SearchContext contex
         if (availability.isFree() || booking.start() == null) {
             return availability.isFree();
         }
-        Row row = new Row(node, gpu);
-        boolean endsInTime = !row.reservations().isEmpty()
-                && row.holders().containsAll(row.users())
-                && row.reservations().stream()
-                        .allMatch(each -> each.end() != null && !each.end().isAfter(start()));
-        return endsInTime
+        boolean isStillReserved =
+                new Row(node, gpu).reservations().stream().anyMatch(each -> !each.job() && !endsInTime(each));
+        return !isStillReserved
                 && availability
                         .without(Reason.RESERVED, Reason.JOB, Reason.PROCESS, Reason.RECENT_USE)
+                        .without(Reason.UNLISTED_LOAD, Reason.UNLISTED_MEMORY)
                         .isFree();
+    }
+
+    private Outlook outlook(NodeView node, Gpu gpu) {
+        if (node.isFree(gpu)) {
+            return Outlook.FREE;
+        }
+        Row row = new Row(node, gpu);
+        Duration timeLeft = GpuTimes.of(row).timeLeft();
+        if (timeLeft != null && now.plus(timeLeft).isBefore(start())) {
+            return Outlook.FREE_IN_TIME;
+        }
+        boolean isReleased = !row.reservations().isEmpty()
+                && row.holders().containsAll(row.users())
+                && row.reservations().stream().allMatch(this::endsInTime);
+        boolean isUnused = node.availability(gpu)
+                .without(Reason.RECENT_USE, Reason.MAINTENANCE)
+                .isFree();
+        return isReleased || isUnused ? Outlook.FREE_IN_TIME : Outlook.IN_USE;
+    }
+
+    private boolean endsInTime(Reservation reservation) {
+        return reservation.end() != null && !reservation.end().isAfter(start());
     }
 }

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.corelink.cluster.NodeView;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.host.GpuVendor;
+import org.corelink.node.reservation.Plan;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.JsonFields;
 import org.corelink.ui.terminal.TerminalTime;

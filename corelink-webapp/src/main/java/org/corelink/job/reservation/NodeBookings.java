@@ -8,6 +8,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.queue.QueueReading;
 import org.corelink.node.NodeMetric;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,8 @@ public final class NodeBookings {
         Double total = node.state().value(NodeMetric.WAITING);
         if (total != null && total > listed) {
             // Earlier releases send only the first few users.
-            String users = listed == 0 ? String.join(", ", PlanReading.of(node).waiting()) : "";
+            String users =
+                    listed == 0 ? String.join(", ", PlanReading.of(node.state()).waiting()) : "";
             queue.add(new Queued(listed + 1, total.intValue() - listed, users, "", null, null));
         }
         return queue;
@@ -70,7 +72,7 @@ public final class NodeBookings {
     }
 
     public static List<Planned> planned(NodeView node) {
-        return PlanReading.of(node).plans().stream()
+        return PlanReading.of(node.state()).plans().stream()
                 .map(plan -> new Planned(
                         plan.start(),
                         new Reservation(plan.gpus(), plan.user(), plan.end(), plan.purpose(), null, false)))

@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.corelink.node.reservation.Plan;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
@@ -56,24 +58,29 @@ final class PlanBook {
     /**
      * Plans a reservation.
      *
-     * @param current reservations that hold now
+     * @param current reservations that hold now. Those of jobs are no obstacle
      */
     synchronized ReservationAnswer add(Plan plan, List<Integer> present, List<Reservation> current) {
         if (!present.containsAll(plan.gpus())) {
             return ReservationAnswer.UNKNOWN_GPU;
         }
         boolean isReserved = current.stream()
-                .filter(each -> each.hasAny(plan.gpus()) && !each.user().equals(plan.user()))
+                .filter(each ->
+                        !each.job() && each.hasAny(plan.gpus()) && !each.user().equals(plan.user()))
                 .anyMatch(each -> each.end() != null && each.end().isAfter(plan.start()));
         if (isReserved
                 || plans.stream().anyMatch(each -> each.excludes(plan.user(), plan.gpus(), plan.start(), plan.end()))) {
             return ReservationAnswer.TAKEN;
         }
         List<Plan> next = new ArrayList<>(plans);
-        next.removeIf(each -> each.user().equals(plan.user())
-                && each.gpus().equals(plan.gpus())
-                && each.start().equals(plan.start()));
-        next.add(plan);
+        Optional<Plan> former = plans.stream()
+                .filter(each -> each.user().equals(plan.user())
+                        && each.gpus().equals(plan.gpus())
+                        && each.start().equals(plan.start()))
+                .findFirst();
+        former.ifPresent(next::remove);
+        String purpose = plan.purpose().isEmpty() ? former.map(Plan::purpose).orElse("") : plan.purpose();
+        next.add(new Plan(plan.gpus(), plan.user(), plan.start(), plan.end(), purpose));
         return next.size() > MOST ? ReservationAnswer.TOO_MANY : store(next);
     }
 
@@ -92,7 +99,7 @@ final class PlanBook {
     }
 
     /**
-     * Begins the plans whose time has come. A GPU that a program still has is reserved as soon as the program ends.
+     * Begins the plans whose time has come. One that is refused, as while Slurm has allocated a GPU, is tried until its end.
      *
      * @param reserve reserves GPUs now
      * @return whether anything is different now

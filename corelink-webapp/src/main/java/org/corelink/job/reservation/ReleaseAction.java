@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.job.reservation.ReservationControl.Result;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.text.TypedTime;
@@ -84,7 +85,7 @@ record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArgument
         return nodes.stream()
                 .flatMap(node -> Stream.concat(
                         desk.reservations(node).stream().map(each -> HeldGpus.of(node, each)),
-                        PlanReading.of(node).plans().stream().map(plan -> HeldGpus.of(node, plan))))
+                        PlanReading.of(node.state()).plans().stream().map(plan -> HeldGpus.of(node, plan))))
                 .filter(held -> gpus.isEmpty() || !Collections.disjoint(gpus, held.gpus()))
                 .filter(held -> starts.isEmpty() || (held.start() != null && starts.contains(held.start())))
                 .map(held -> gpus.isEmpty() || held.start() != null
@@ -187,7 +188,7 @@ record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArgument
         return held.start() == null
                 ? node.state().host().reservations().reservations().stream()
                         .noneMatch(each -> !each.job() && each.hasAny(held.gpus()))
-                : PlanReading.of(node).plans().stream()
+                : PlanReading.of(node.state()).plans().stream()
                         .noneMatch(plan ->
                                 plan.gpus().equals(held.gpus()) && plan.start().equals(held.start()));
     }

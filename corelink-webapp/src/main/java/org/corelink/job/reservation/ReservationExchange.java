@@ -14,6 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiFunction;
 import org.corelink.gossip.NodeId;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationReading;

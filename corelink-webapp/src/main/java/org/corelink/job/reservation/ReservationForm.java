@@ -13,6 +13,7 @@ import org.corelink.auth.access.Role;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.node.NodeMetric;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.page.ReaderZone;
@@ -30,7 +31,8 @@ public class ReservationForm {
             new UsualEnd("2 hours", "2 h"),
             new UsualEnd("tonight until 22:00", "tonight"),
             new UsualEnd("overnight until 8:00", "overnight"),
-            new UsualEnd("Friday", "Friday"));
+            new UsualEnd("Friday", "Friday"),
+            new UsualEnd("tomorrow from 9:00 to 18:00", "tomorrow 9:00-18:00"));
 
     /** The text of a button, and the time that it enters. */
     public record UsualEnd(String label, String time) {}
@@ -55,7 +57,7 @@ public class ReservationForm {
 
     /** Users of these commands; empty if the node does not publish them. */
     public String getWaitingUsers() {
-        return node.map(known -> String.join(", ", PlanReading.of(known).waiting()))
+        return node.map(known -> String.join(", ", PlanReading.of(known.state()).waiting()))
                 .orElse("");
     }
 

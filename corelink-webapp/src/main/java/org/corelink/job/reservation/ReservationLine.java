@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.Row;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,7 @@ public record ReservationLine(
     }
 
     static List<ReservationLine> of(NodeView node) {
-        Stream<ReservationLine> plans = PlanReading.of(node).plans().stream()
+        Stream<ReservationLine> plans = PlanReading.of(node.state()).plans().stream()
                 .sorted(Comparator.comparing(Plan::start))
                 .map(plan -> new ReservationLine(
                         plan.gpus(),

@@ -16,6 +16,7 @@ import org.corelink.job.queue.Lease;
 import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuProcess;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
@@ -53,7 +54,7 @@ public record ReservationMessages(
                 request.isEnd()
                         ? "Released " + Reservation.names(request.gpus()) + " on " + host + "."
                         : subject(request.gpus()) + " reserved for you" + period(booking.start(), end()) + "."
-                                + node.map(known -> warnings(known, request)).orElse("");
+                                + node.map(known -> warnings(known, booking)).orElse("");
             case TAKEN -> node.flatMap(this::holder).orElse(subject(request.gpus()) + " already reserved.");
             case UNKNOWN_GPU -> unknownGpu();
             case TOO_MANY ->
@@ -111,22 +112,33 @@ public record ReservationMessages(
     }
 
     /** What to know about a new reservation, with a space before it; may be empty. */
-    static String warnings(NodeView node, ReservationRequest request) {
-        return otherUsers(node, request)
+    static String warnings(NodeView node, Booking booking) {
+        return otherUsers(node, booking)
                 + SlurmNode.warning(node, "reservation").map(text -> " " + text).orElse("");
     }
 
     /** {@code "Still in use by ben."} with a space before it; empty if nobody else uses these GPUs. */
-    private static String otherUsers(NodeView node, ReservationRequest request) {
+    private static String otherUsers(NodeView node, Booking booking) {
+        ReservationRequest request = booking.request();
         String users = Row.of(node)
                 .filter(row ->
                         row.gpu() != null && request.gpus().contains(row.gpu().index()))
-                .flatMap(row -> row.users().stream())
+                .flatMap(row -> Stream.concat(row.users().stream(), jobOwners(row)))
                 .filter(user -> !user.equals(request.user()))
                 .distinct()
                 .sorted()
                 .collect(Collectors.joining(", "));
-        return users.isEmpty() ? "" : " Still in use by " + users + ".";
+        if (users.isEmpty()) {
+            return "";
+        }
+        return " Still in use by " + users + "."
+                + (booking.start() == null ? "" : " A job that is running when the reservation starts won't be ended.");
+    }
+
+    private static Stream<String> jobOwners(Row row) {
+        return row.reservations().stream()
+                .filter(each -> each.job() && !each.isUnidentified())
+                .map(Reservation::user);
     }
 
     private String unknownGpu() {
@@ -163,10 +175,10 @@ public record ReservationMessages(
         return overlapping(known)
                 .filter(each -> each.job() || !each.user().equals(request.user()))
                 .filter(each -> booking.start() == null
-                        || (each.end() != null && each.end().isAfter(start())))
+                        || (!each.job() && each.end() != null && each.end().isAfter(start())))
                 .findFirst()
                 .map(each -> subject(each.gpus()) + " " + describe(each) + ".")
-                .or(() -> PlanReading.of(known).plans().stream()
+                .or(() -> PlanReading.of(known.state()).plans().stream()
                         .filter(plan -> plan.excludes(request.user(), request.gpus(), start(), end()))
                         .findFirst()
                         .map(plan -> subject(plan.gpus()) + " reserved by " + plan.user()

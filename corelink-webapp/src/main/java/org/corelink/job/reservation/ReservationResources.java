@@ -12,6 +12,8 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.job.reservation.ReservationControl.Result;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.JsonFields;
 import org.corelink.ui.api.ApiResponse;
@@ -118,7 +120,7 @@ public record ReservationResources(ReservationControl reservations) {
 
     private static List<Planned> planned(ClusterView view) {
         return view.nodes().stream()
-                .flatMap(node -> PlanReading.of(node).plans().stream().map(plan -> new Planned(node, plan)))
+                .flatMap(node -> PlanReading.of(node.state()).plans().stream().map(plan -> new Planned(node, plan)))
                 .toList();
     }
 

@@ -27,6 +27,8 @@ import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.NodeSources.NodeSource;
 import org.corelink.node.label.RestartNotice;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationReading;
@@ -128,7 +130,7 @@ public final class ReservationService implements ReservationControl {
 
     /** Ends what is over; called each second. */
     public void look() {
-        boolean hasBegun = plans.look(Instant.now(), request -> book.apply(request, false));
+        boolean hasBegun = plans.look(Instant.now(), book::begin);
         if (book.look() || hasBegun) {
             publish.run();
         }
@@ -145,8 +147,8 @@ public final class ReservationService implements ReservationControl {
         });
         changed.stream()
                 .filter(node -> !node.self() && !node.unverified() && node.isAlive())
-                .forEach(node ->
-                        exchange.onReading(node.id(), node.state().host().reservations(), PlanReading.of(node)));
+                .forEach(node -> exchange.onReading(
+                        node.id(), node.state().host().reservations(), PlanReading.of(node.state())));
     }
 
     @Override
@@ -260,7 +262,7 @@ public final class ReservationService implements ReservationControl {
         if (start != null) {
             return request.isEnd()
                     ? plans.cancel(request, start, isOperator)
-                    : plans.add(Plan.of(request, start), book.present(), book.current());
+                    : plans.add(Plan.of(request, start), book.present(), book.ofUsers());
         }
         return !request.isEnd() && plans.excludes(request, Instant.now())
                 ? ReservationAnswer.TAKEN

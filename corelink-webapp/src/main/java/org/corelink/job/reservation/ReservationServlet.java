@@ -109,6 +109,8 @@ public final class ReservationServlet extends FormServlet {
         ZoneRules zone = ReaderZone.of(request).getRules();
         try {
             TypedPeriod period = TypedPeriod.read(text(request, "until"), now, zone);
+            // Refuses a period that is too short or too long.
+            TypedRequest.parse(request.getRemoteUser(), "0", period, "", now);
             Instant start = Objects.requireNonNullElse(period.start(), now);
             Instant end = period.end().from(start);
             return (period.start() == null ? "Until " : "From " + time(start, now, zone) + " until ")

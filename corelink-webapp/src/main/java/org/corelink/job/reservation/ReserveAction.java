@@ -19,6 +19,7 @@ import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.reservation.ReservationControl.Result;
 import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.gpu.Gpu;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.JsonFields;
 import org.corelink.ui.terminal.CommandArguments;
@@ -138,7 +139,7 @@ final class ReserveAction {
         return new LocalReply(
                 0,
                 options.json() ? json(held) : text(held),
-                ReservationMessages.warnings(node, booking.request()).strip());
+                ReservationMessages.warnings(node, booking).strip());
     }
 
     private static boolean isShown(NodeView node, Booking booking) {
@@ -147,7 +148,7 @@ final class ReserveAction {
                 ? gpus.stream()
                         .allMatch(gpu ->
                                 node.state().host().reservations().of(gpu).isPresent())
-                : PlanReading.of(node).plans().stream()
+                : PlanReading.of(node.state()).plans().stream()
                         .anyMatch(
                                 plan -> plan.gpus().equals(gpus) && plan.start().equals(booking.start()));
     }
@@ -171,7 +172,7 @@ final class ReserveAction {
 
               %s
 
-            That opens a shell with these GPUs. Any corelink run on %s uses your reserved GPUs first.
+            %s opens a shell with these GPUs. Any corelink run on %s uses your reserved GPUs first.
             To change the end: corelink reserve %s%s --until TIME
             To release early:  %s\
             """.formatted(
@@ -179,6 +180,7 @@ final class ReserveAction {
                         held.node().self()
                                 ? HeldGpus.runCommand(held.node(), held.gpus())
                                 : HeldGpus.shellCommand(held.node(), held.gpus()),
+                        held.start() == null ? "That" : "From the start on, that",
                         held.node().name(),
                         held.options(),
                         held.start() == null ? "" : " --from " + held.start(),
@@ -207,6 +209,7 @@ final class ReserveAction {
         NodeView closest = tried.stream()
                 .max(Comparator.comparingInt(
                                 (NodeView node) -> picker.available(node).size())
+                        .thenComparingLong(NodeView::freeGpus)
                         .thenComparing(node -> node.equals(asked)))
                 .orElse(asked);
         int free = picker.available(closest).size();

@@ -13,6 +13,8 @@ import org.corelink.cluster.simulation.SimulatedNode;
 import org.corelink.cluster.simulation.SimulatedNodes;
 import org.corelink.gossip.NodeId;
 import org.corelink.node.NodeState;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.shared.Impure;

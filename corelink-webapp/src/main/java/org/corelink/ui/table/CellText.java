@@ -64,6 +64,10 @@ public final class CellText {
         if (column == Column.USER) {
             return user(row, format);
         }
+        String times = row.text(ListedRow.SHOWN_TIMES);
+        if (column == Column.SINCE && times != null) {
+            return times;
+        }
         if (column == Column.SINCE && row.number(column) == null && !mayBeInUse(row)) {
             return NONE;
         }

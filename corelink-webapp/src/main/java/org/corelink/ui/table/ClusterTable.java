@@ -44,8 +44,13 @@ public record ClusterTable(
         List<ListedRow> rows = format == TableFormat.NODES ? NodeRows.of(gpus) : gpus;
         Set<Column> columns = new HashSet<>(TableColumns.ALWAYS);
         columns.addAll(selection.columns());
+        boolean hasDefaultColumns = selection.columns().equals(Set.copyOf(TableColumns.DEFAULT));
+        if (width.isPresent() && hasDefaultColumns && rows.stream().anyMatch(ListedRow::hasQueue)) {
+            columns.add(Column.QUEUED);
+        }
+        Set<Column> sortedBy = selection.sort().stream().map(SortKey::column).collect(Collectors.toSet());
         TableLayout layout = width.isPresent()
-                ? TableLayout.of(columns, rows, width.getAsInt(), format)
+                ? TableLayout.of(columns, sortedBy, rows, width.getAsInt(), format)
                 : TableLayout.unbounded(columns, rows, format);
         // In a pipe, every row names its node for grep.
         boolean isGrouped = selection.sort().isEmpty()

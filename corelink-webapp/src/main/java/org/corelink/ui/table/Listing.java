@@ -79,6 +79,12 @@ public record Listing(Totals totals, List<ListedRow> rows, long total) {
         /** The names and IDs of the GPU's jobs, which a terminal shows in the place of {@link #JOB}. */
         public static final String JOB_TITLE = "jobTitle";
 
+        /** Runtime, idle time and time left, which a terminal shows in the place of the runtime. */
+        public static final String TIMES = "times";
+
+        /** The same in a row that a terminal shows. */
+        static final String SHOWN_TIMES = "shownTimes";
+
         /** Present if the GPU's job has no process on it yet. */
         public static final String STARTING = "starting";
 
@@ -87,6 +93,9 @@ public record Listing(Totals totals, List<ListedRow> rows, long total) {
 
         /** Who has reserved the GPU and until when, for people. */
         public static final String RESERVATION = "reservation";
+
+        /** Who has reserved the GPU for later, and from when. Only a terminal shows it. */
+        public static final String PLAN = "plan";
 
         /** In a node's summary, a character for each GPU. */
         static final String TILES = "tiles";
@@ -100,10 +109,13 @@ public record Listing(Totals totals, List<ListedRow> rows, long total) {
         ListedRow withJobTitle() {
             Map<String, Object> shown = new HashMap<>(values);
             Optional.ofNullable(text(JOB_TITLE)).ifPresent(title -> shown.put(JOB, title));
+            Optional.ofNullable(text(TIMES)).ifPresent(times -> shown.put(SHOWN_TIMES, times));
             if (values.containsKey(STARTING)) {
                 shown.remove(RESERVATION);
                 shown.put(GPU_STATUS, GpuStatus.BUSY.word());
             }
+            Optional.ofNullable(text(PLAN))
+                    .ifPresent(plan -> shown.merge(RESERVATION, plan, (current, later) -> current + ", " + later));
             return new ListedRow(node, shown, alerts);
         }
 
@@ -154,6 +166,11 @@ public record Listing(Totals totals, List<ListedRow> rows, long total) {
         private List<String> words(Column column) {
             String words = text(column);
             return words == null ? List.of("") : List.of(words.split(", ", -1));
+        }
+
+        boolean hasQueue() {
+            Double jobs = number(Column.QUEUED);
+            return jobs != null && jobs > 0;
         }
 
         boolean hasGpu() {

@@ -42,6 +42,9 @@ public final class TableColumns {
     private TableColumns() {}
 
     private static int place(Column column) {
+        if (column == Column.QUEUED) {
+            return place(Column.NODE) + 1;
+        }
         int place = DEFAULT.indexOf(column);
         return 2 * (place < 0 ? DEFAULT.indexOf(Column.POWER) : place) + (place < 0 ? 1 : 0);
     }

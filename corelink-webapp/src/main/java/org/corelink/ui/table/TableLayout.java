@@ -25,16 +25,18 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
             Column.MEMORY,
             Column.USER,
             Column.RUN,
+            Column.QUEUED,
+            Column.SINCE,
             Column.MODEL,
             Column.TEMPERATURE,
-            Column.POWER,
-            Column.SINCE);
+            Column.POWER);
 
     /** In a node's row, the tiles say more than the sum of the memory. */
     private static final List<Column> NODE_PRIORITY = List.of(
             Column.NODE,
             Column.STATE,
             Column.GPU,
+            Column.QUEUED,
             Column.MODEL,
             Column.UTILIZATION,
             Column.USER,
@@ -45,8 +47,21 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
             Column.SINCE);
 
     /** How far texts may be shortened to make room for another column. */
-    private static final Map<Column, Integer> MIN_WIDTHS =
-            Map.of(Column.NODE, 14, Column.STATE, 11, Column.GPU, 16, Column.MODEL, 9, Column.USER, 10, Column.RUN, 14);
+    private static final Map<Column, Integer> MIN_WIDTHS = Map.of(
+            Column.NODE,
+            14,
+            Column.STATE,
+            11,
+            Column.GPU,
+            16,
+            Column.MODEL,
+            9,
+            Column.USER,
+            10,
+            Column.RUN,
+            14,
+            Column.SINCE,
+            9);
 
     private static final int MIN_TEXT = 12;
 
@@ -74,10 +89,14 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
         hidden = List.copyOf(hidden);
     }
 
-    /** Arranges the selected columns on a terminal of this width. */
-    static TableLayout of(Set<Column> selected, List<ListedRow> rows, int width, TableFormat format) {
+    /** Arranges the selected columns on a terminal of this width. Those that the rows are sorted by are left out last. */
+    static TableLayout of(
+            Set<Column> selected, Set<Column> sortedBy, List<ListedRow> rows, int width, TableFormat format) {
         TextTable table = new TextTable(OptionalInt.of(width), false);
-        List<Column> columns = byPriority(selected, format);
+        List<Column> columns = byPriority(selected, format).stream()
+                .sorted(Comparator.comparing(
+                        column -> !TableColumns.ALWAYS.contains(column) && !sortedBy.contains(column)))
+                .toList();
         Map<Column, Integer> given = table.fit(
                 columns.stream().filter(column -> column != Column.PROBLEM).toList(),
                 column -> Math.min(

@@ -43,14 +43,14 @@ class NodeListTest {
     @Test
     void eightyColumnsShowFreeGpusUsersJobsReservationsAndAlerts() {
         assertThat(String.join("\n", inTerminal(Listings.small(), 80))).isEqualTo("""
-            NODE   GPU STATUS      TYPE       UTIL        MEM  TEMP USER  JOB
-            ws1      0 busy        RTX 4090    97% 12.0/24.0G  71°C anna  train.py
-                     1 free        RTX 4090    n/a  0.2/24.0G  91°C –     –
-                     2 reserved    RTX 4090     0%  0.2/24.0G  35°C ben   ⚑ until 18:00
+            NODE   GPU STATUS      TYPE       UTIL        MEM USER    TIME JOB
+            ws1      0 busy        RTX 4090    97% 12.0/24.0G anna    2h5m train.py
+                     1 free        RTX 4090    n/a  0.2/24.0G –          – –
+                     2 reserved    RTX 4090     0%  0.2/24.0G ben        – ⚑ until 18:00
               ! GPU 1 is overheating
-            ws2      0 offline 12s RTX A6000   12%  1.0/48.0G  40°C n/a   n/a
+            ws2      0 offline 12s RTX A6000   12%  1.0/48.0G n/a      n/a n/a
               ! Offline
-            ws3      – online      no GPU        –          –     – –     –
+            ws3      – online      no GPU        –          – –          – –
 
             3 nodes: 2 online, 1 offline · 1 of 3 GPUs free · 2 nodes need attention\
             \
@@ -181,5 +181,25 @@ class NodeListTest {
                 "--json=no")) {
             assertThatIllegalArgumentException().as(line).isThrownBy(() -> options(line.split(" ", -1)));
         }
+    }
+
+    @Test
+    void terminalShowsTheQueueAndTheTimesButAPipeStaysTheSame() {
+        Listing listing =
+                Listings.small("\"since\":7500,", "\"since\":7500,\"queued\":12,\"times\":\"2h5m, 48m left\",");
+        List<String> lines = inTerminal(listing, 120);
+        assertThat(lines.getFirst()).containsSubsequence("NODE", "QUEUED", "GPU", "TIME");
+        assertThat(lines.get(1)).containsSubsequence("ws1", "12", "anna", "2h5m, 48m left", "train.py");
+        assertThat(inTerminal(listing, 80).get(1)).containsSubsequence("12", "2h5m");
+        assertThat(inTerminal(listing, 120, "--columns", "util").getFirst()).doesNotContain("QUEUED");
+        assertThat(piped(listing, false)).isEqualTo(piped(Listings.small(), false));
+    }
+
+    @Test
+    void terminalShowsWhoHasAFreeGpuLater() {
+        Listing listing =
+                Listings.small("\"gpuStatus\":\"free\"", "\"gpuStatus\":\"free\",\"plan\":\"ben from 20:00\"");
+        assertThat(inTerminal(listing, 120).get(2)).containsSubsequence("free", "⚑ ben from 20:00");
+        assertThat(piped(listing, false)).isEqualTo(piped(Listings.small(), false));
     }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.corelink.job.QueueOrder;
@@ -219,5 +220,31 @@ class ReservationBookTest {
             assertThat(rest.gpus()).containsExactly(1);
             assertThat(rest.unusedSince()).isEqualTo(now.minus(Duration.ofHours(3)));
         });
+    }
+
+    @Test
+    void plannedReservationBeginsUnderAJobAndKeepsTheNextOneOut() {
+        ReservationBook book = open();
+        book.onGpus(List.of(gpu(0, null)), Duration.ZERO);
+        RunningProcess process = new RunningProcess(7, 1_000, 1);
+        List<Lease> leases = new ArrayList<>(List.of(new Lease(process, "7.1", List.of(), null, job(0))));
+        book.useQueue(() -> leases, () -> {});
+        ReservationRequest request = new ReservationRequest(List.of(0), "chen", 60, "");
+        assertThat(book.apply(request, false)).isEqualTo(ReservationAnswer.TAKEN);
+        assertThat(book.begin(request)).isEqualTo(ReservationAnswer.DONE);
+        assertThat(book.current()).extracting(Reservation::user).containsExactly("ben", "chen");
+        leases.clear();
+        assertThat(gpus(book, requestForOneGpu())).as("anna's queued job").isEmpty();
+        assertThat(book.apply(TypedRequest.toEnd("chen", "0"), false)).isEqualTo(ReservationAnswer.DONE);
+        assertThat(gpus(book, requestForOneGpu())).containsExactly(0);
+    }
+
+    @Test
+    void plannedReservationWaitsForSlurm() {
+        jobs = List.of(Reservation.ofSlurm(List.of(0), "ben", null, "4711"));
+        ReservationBook book = open();
+        book.onGpus(List.of(gpu(0, null)), Duration.ZERO);
+        assertThat(book.begin(new ReservationRequest(List.of(0), "chen", 60, "")))
+                .isEqualTo(ReservationAnswer.TAKEN);
     }
 }

@@ -17,6 +17,7 @@ import org.corelink.job.reservation.NodeBookings.Queued;
 import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.reservation.PlanReading;
 import org.junit.jupiter.api.Test;
 
 class NodeBookingsTest {

@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
@@ -101,5 +103,15 @@ class PlanBookTest {
         byte[] bytes = PlanReading.SECTION.writer().apply(reading);
         assertThat(bytes).hasSizeLessThan(1_024);
         assertThat(PlanReading.SECTION.reader().apply(bytes)).isEqualTo(reading);
+    }
+
+    @Test
+    void newEndKeepsTheNoteAndAJobIsNoObstacle() {
+        PlanBook book = new PlanBook(data);
+        book.add(plan("anna", NIGHT, 12, 0), PRESENT, List.of());
+        Reservation job = Reservation.ofSlurm(List.of(0), "ben", NIGHT.plusSeconds(600), "17");
+        Plan shorter = Plan.of(new ReservationRequest(List.of(0), "anna", 120, ""), NIGHT);
+        assertThat(book.add(shorter, PRESENT, List.of(job))).isEqualTo(ReservationAnswer.DONE);
+        assertThat(book.plans()).containsExactly(plan("anna", NIGHT, 2, 0));
     }
 }

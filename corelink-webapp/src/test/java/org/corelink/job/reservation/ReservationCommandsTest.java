@@ -22,6 +22,7 @@ import org.corelink.gossip.Mode;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.queue.QueueReading;
 import org.corelink.node.AllocationWatch;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.LocalCommand;

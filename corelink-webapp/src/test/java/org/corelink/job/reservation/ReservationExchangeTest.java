@@ -11,6 +11,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.corelink.gossip.NodeId;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.reservation.ReservationRequest;

@@ -3,6 +3,8 @@ package org.corelink.job.reservation;
 import java.time.Instant;
 import java.util.List;
 import org.corelink.node.HostReading;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 
 /** A planned reservation, for tests of the API. */
 public final class SamplePlan {

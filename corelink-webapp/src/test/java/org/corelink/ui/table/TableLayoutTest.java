@@ -26,7 +26,7 @@ class TableLayoutTest {
 
     @Test
     void narrowTerminalKeepsWhatAnswersWhatIsFree() {
-        TableLayout layout = TableLayout.of(DEFAULT, ENTRIES, 40, TableFormat.GPUS);
+        TableLayout layout = TableLayout.of(DEFAULT, Set.of(), ENTRIES, 40, TableFormat.GPUS);
         assertThat(columns(layout))
                 .containsExactly(Column.NODE, Column.GPU, Column.STATE, Column.UTILIZATION, Column.MEMORY);
         assertThat(layout.hidden()).contains(Column.MODEL, Column.PROBLEM);
@@ -34,8 +34,8 @@ class TableLayoutTest {
 
     @Test
     void usualTerminalHasUsersAndJobsBeforeBars() {
-        TableLayout layout = TableLayout.of(DEFAULT, ENTRIES, 80, TableFormat.GPUS);
-        assertThat(columns(layout)).contains(Column.USER, Column.RUN, Column.MODEL, Column.TEMPERATURE);
+        TableLayout layout = TableLayout.of(DEFAULT, Set.of(), ENTRIES, 80, TableFormat.GPUS);
+        assertThat(columns(layout)).contains(Column.USER, Column.RUN, Column.MODEL, Column.SINCE);
         assertThat(layout.slots()).allMatch(slot -> slot.bar() == 0);
     }
 
@@ -47,7 +47,7 @@ class TableLayoutTest {
         values.put(Column.MODEL.key(), "A100 80GB PCIe Passive");
         values.put(ListedRow.JOB, "finetune_llama_with_lora.py");
         TableLayout layout = TableLayout.of(
-                DEFAULT, List.of(new ListedRow(first.node(), values, List.of())), width, TableFormat.GPUS);
+                DEFAULT, Set.of(), List.of(new ListedRow(first.node(), values, List.of())), width, TableFormat.GPUS);
         assertThat(layout.slots())
                 .filteredOn(slot -> slot.column() == Column.MODEL)
                 .extracting(Slot::width)
@@ -56,7 +56,7 @@ class TableLayoutTest {
 
     @Test
     void wideTerminalShowsAllDefaultColumns() {
-        TableLayout layout = TableLayout.of(DEFAULT, ENTRIES, 200, TableFormat.GPUS);
+        TableLayout layout = TableLayout.of(DEFAULT, Set.of(), ENTRIES, 200, TableFormat.GPUS);
         assertThat(columns(layout)).containsExactlyElementsOf(TableColumns.DEFAULT);
         assertThat(layout.hidden()).isEmpty();
     }
@@ -64,7 +64,7 @@ class TableLayoutTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 20, 40, 60, 80, 99, 100, 120, 160, 200, 400})
     void noLineIsWiderThanTheTerminal(int width) {
-        TableLayout layout = TableLayout.of(Set.copyOf(Column.all()), ENTRIES, width, TableFormat.GPUS);
+        TableLayout layout = TableLayout.of(Set.copyOf(Column.all()), Set.of(), ENTRIES, width, TableFormat.GPUS);
         int gaps = Math.max(0, layout.slots().size() - 1) * new TextTable(OptionalInt.of(width), false).gap();
         assertThat(layout.slots().stream().mapToInt(Slot::fullWidth).sum() + gaps)
                 .isLessThanOrEqualTo(width);
@@ -81,8 +81,8 @@ class TableLayoutTest {
                     return new ListedRow(entry.node(), values, entry.alerts());
                 })
                 .toList();
-        assertThat(TableLayout.of(DEFAULT, others, 120, TableFormat.GPUS))
-                .isEqualTo(TableLayout.of(DEFAULT, ENTRIES, 120, TableFormat.GPUS));
+        assertThat(TableLayout.of(DEFAULT, Set.of(), others, 120, TableFormat.GPUS))
+                .isEqualTo(TableLayout.of(DEFAULT, Set.of(), ENTRIES, 120, TableFormat.GPUS));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package org.corelink.job.reservation;
+package org.corelink.node.reservation;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -9,8 +9,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.corelink.node.reservation.Reservation;
-import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.shared.PrintableText;
 
 /**
@@ -19,13 +17,13 @@ import org.corelink.shared.PrintableText;
  * @param start in whole seconds
  * @param end in whole seconds
  */
-record Plan(List<Integer> gpus, String user, Instant start, Instant end, String purpose) {
+public record Plan(List<Integer> gpus, String user, Instant start, Instant end, String purpose) {
     private static final Pattern LINE =
             Pattern.compile("([0-9]{1,3}(?:,[0-9]{1,3}){0,15}+)\t([0-9]{1,12})\t([0-9]{1,12})\t([^\t]+)\t([^\t]*)");
 
     private static final int MAX_USER = 32;
 
-    static Plan of(ReservationRequest request, Instant start) {
+    public static Plan of(ReservationRequest request, Instant start) {
         Instant begin = Instant.ofEpochSecond(start.getEpochSecond());
         return new Plan(
                 request.gpus(),
@@ -36,7 +34,7 @@ record Plan(List<Integer> gpus, String user, Instant start, Instant end, String 
     }
 
     /** The line of a file or of a payload: {@code 0,1 1766253600 1766282400 anna thesis run}, separated by tabulators. */
-    static Optional<Plan> read(String line) {
+    public static Optional<Plan> read(String line) {
         Matcher parts = LINE.matcher(line);
         return parts.matches()
                         && PrintableText.isPrintable(parts.group(4), MAX_USER)
@@ -52,18 +50,18 @@ record Plan(List<Integer> gpus, String user, Instant start, Instant end, String 
                 : Optional.empty();
     }
 
-    String line() {
+    public String line() {
         return gpus.stream().map(String::valueOf).collect(Collectors.joining(",")) + "\t" + start.getEpochSecond()
                 + "\t" + end.getEpochSecond() + "\t" + user + "\t" + purpose;
     }
 
     /** Whether somebody else has one of these GPUs reserved in this time. */
-    boolean excludes(String other, List<Integer> wanted, Instant from, Instant until) {
+    public boolean excludes(String other, List<Integer> wanted, Instant from, Instant until) {
         return !user.equals(other) && !Collections.disjoint(gpus, wanted) && start.isBefore(until) && end.isAfter(from);
     }
 
     /** The request that reserves the GPUs at the start. */
-    ReservationRequest request(Instant now) {
+    public ReservationRequest request(Instant now) {
         long minutes = Math.max(
                 ReservationRequest.LEAST_MINUTES, Duration.between(now, end).toMinutes());
         return new ReservationRequest(gpus, user, (int) Math.min(minutes, ReservationRequest.MOST_MINUTES), purpose);

@@ -1,4 +1,4 @@
-package org.corelink.job.reservation;
+package org.corelink.node.reservation;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
+import org.corelink.node.NodeState;
 import org.corelink.node.Section;
 import org.corelink.node.reservation.ReservationReading.Question;
-import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
@@ -40,13 +39,13 @@ public record PlanReading(
     private static final int MOST_WAITING = 4;
     private static final int MAX_USER = 32;
 
-    static final PlanReading NONE = new PlanReading(List.of(), List.of(), null, null);
+    public static final PlanReading NONE = new PlanReading(List.of(), List.of(), null, null);
 
     public static final Section<PlanReading> SECTION = new Section<>(2, PlanReading::write, PlanReading::read);
 
     /** Of a node; nothing if it is older. */
-    static PlanReading of(NodeView node) {
-        return node.state().host().sections().get(SECTION).orElse(NONE);
+    public static PlanReading of(NodeState node) {
+        return node.host().sections().get(SECTION).orElse(NONE);
     }
 
     private byte[] write() {
