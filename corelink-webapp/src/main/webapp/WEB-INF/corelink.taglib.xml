@@ -6,6 +6,10 @@
     <source>tags/cell.xhtml</source>
   </tag>
   <tag>
+    <tag-name>sort</tag-name>
+    <source>tags/sort.xhtml</source>
+  </tag>
+  <tag>
     <tag-name>fact</tag-name>
     <source>tags/fact.xhtml</source>
   </tag>

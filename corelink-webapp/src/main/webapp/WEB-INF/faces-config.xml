@@ -55,7 +55,20 @@
     <component-type>org.primefaces.component.DataTable</component-type>
     <component-class>org.primefaces.component.datatable.DataTable</component-class>
   </component>
+  <component>
+    <component-type>org.primefaces.component.HeaderRow</component-type>
+    <component-class>org.primefaces.component.headerrow.HeaderRow</component-class>
+  </component>
+  <component>
+    <component-type>org.primefaces.component.RowExpansion</component-type>
+    <component-class>org.primefaces.component.rowexpansion.RowExpansion</component-class>
+  </component>
   <render-kit>
+    <renderer>
+      <component-family>org.primefaces.component</component-family>
+      <renderer-type>org.primefaces.component.HeaderRowRenderer</renderer-type>
+      <renderer-class>org.primefaces.component.headerrow.HeaderRowRenderer</renderer-class>
+    </renderer>
     <renderer>
       <component-family>org.primefaces.component</component-family>
       <renderer-type>org.primefaces.component.ColumnRenderer</renderer-type>

@@ -19,4 +19,17 @@
       <handler-class>org.primefaces.component.datatable.DataTableHandler</handler-class>
     </component>
   </tag>
+  <tag>
+    <tag-name>headerRow</tag-name>
+    <component>
+      <component-type>org.primefaces.component.HeaderRow</component-type>
+      <renderer-type>org.primefaces.component.HeaderRowRenderer</renderer-type>
+    </component>
+  </tag>
+  <tag>
+    <tag-name>rowExpansion</tag-name>
+    <component>
+      <component-type>org.primefaces.component.RowExpansion</component-type>
+    </component>
+  </tag>
 </facelet-taglib>

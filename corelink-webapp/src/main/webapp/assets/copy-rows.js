@@ -1,6 +1,6 @@
 // Rows that are copied can be pasted into a sheet: a line for each row, and a tab between cells. Tiles are separated by spaces.
 
-const HIDDEN = '[hidden], .visually-hidden, svg, input';
+const HIDDEN = '[hidden], .visually-hidden, svg, input, button';
 
 function textOf(cell) {
   const copy = cell.cloneNode(true);

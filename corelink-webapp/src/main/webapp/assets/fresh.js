@@ -3,6 +3,7 @@
 
 import { leave, setBadge } from './badge.js';
 import { change, isOutdated } from './change.js';
+import { repeat } from './repeat.js';
 import { ask, released } from './touch.js';
 
 const REFRESH_MS = 3_000;
@@ -45,15 +46,6 @@ export async function refresh() {
   change(document.querySelector('[data-fresh]'), fresh, question);
   document.dispatchEvent(new CustomEvent('corelink:fresh'));
   setBadge('live');
-}
-
-/** Does it again and again, each time after the pause that it gives; not while nobody can see the page. */
-export async function repeat(action) {
-  for (;;) {
-    if (document.hidden) await new Promise((done) => document.addEventListener('visibilitychange', done, { once: true }));
-    const pause = await action();
-    await new Promise((done) => setTimeout(done, pause));
-  }
 }
 
 setBadge('live'); // the page has the first values already

@@ -34,11 +34,11 @@ function sourceOf(body) {
   return history.gpus.find(({ index }) => String(index) === body.dataset.gpu);
 }
 
-/** The newest reading of a row or card as a number in the unit of its plot; NaN if it has none. */
+/** The newest reading of a row as a number in the unit of its plot; NaN if it has none. */
 function valueNow(body) {
   const key = 'gpu' in body.dataset ? choice.querySelector(':checked').value : '';
   const cell = body.querySelector(`[data-value${key && `="${key}"`}]`);
-  return Number.parseFloat(cell?.dataset.now ?? newest?.get(cell) ?? cell?.textContent);
+  return Number.parseFloat(newest?.get(cell) ?? cell?.textContent);
 }
 
 /** As sourceOf, but the last step has the value of now: it stands beside the plot, and can be far from the mean of its minute. */
@@ -230,9 +230,9 @@ function toggle(body) {
   address((query) => (open === undefined ? query.delete('gpu') : query.set('gpu', open)));
 }
 
-/** Rows with a plot, and cards, which always have one. */
+/** Rows with a plot. */
 function openBodies() {
-  return [...document.querySelectorAll('.gpu-cards > [data-gpu]'), ...[...table.tBodies].filter((body) => !body.querySelector('.gpu-details').hidden)];
+  return [...table.tBodies].filter((body) => !body.querySelector('.gpu-details').hidden);
 }
 
 // ---- keyboard ----

@@ -33,7 +33,7 @@ function partNeeded() {
   const part = document.getElementById('part');
   if (part?.dataset.feed) return part.dataset.feed;
   const deciding = part?.dataset.deciding?.split(' ') ?? [];
-  const isOfNodes = part?.querySelector('.nodes:not(:has(.gpus))') && deciding.every((column) => column === '' || WITH_NODES.includes(column));
+  const isOfNodes = part?.querySelector('.nodes:not(:has(.gpu-list))') && deciding.every((column) => column === '' || WITH_NODES.includes(column));
   return isOfNodes ? 'nodes' : 'all';
 }
 
@@ -120,10 +120,9 @@ function showSummary({ sum, limits }) {
   for (const [key, text] of Object.entries(sum)) {
     const figure = document.querySelector(`[data-figure="${key}"]`);
     if (!figure) continue;
-    if (figure.matches('progress')) figure.setAttribute('value', text);
-    else if (figure.textContent !== text) figure.textContent = text;
+    if (figure.textContent !== text) figure.textContent = text;
     const { dataset } = figure.closest('.figure, .count');
-    if (dataset.zero) dataset.zero = String(text === '0'); // no problem shall not catch the eye
+    if (dataset.zero && /^\d/.test(text)) dataset.zero = String(text === '0'); // no problem shall not catch the eye
   }
   const classOf = ({ dataset }) => (limits.includes(dataset.limit) ? 'holds' : 'over');
   const changed = [...strip.querySelectorAll('[data-limit]')].filter((item) => item.className !== classOf(item));

@@ -1,6 +1,6 @@
 // The dialog that reserves GPUs. A button opens it: <button data-reserve="ID" data-host="ws7" data-gpus="0,1,4" data-count="2">
 // offers these GPUs of the node, of which the first are chosen; without a count, all are. data-free has those that are free, and
-// data-uses a line for each GPU that says who has it.
+// data-uses a line for each GPU that says who has it. Without data-gpus, it offers the node's GPUs that the page lists, and data-gpu is chosen.
 //
 // The event corelink:reserved at the document has { node, gpus, state, text }, so that rows show the reservation at once. The state is
 // sending, done or refused; the text has the answer of the node, or the end that was asked for.
@@ -27,19 +27,32 @@ function choiceOf(gpu, isChosen, isFree, use = '') {
   return label;
 }
 
-function open({ reserve, host, gpus, count, free = '', uses = '' }) {
-  confirmation.hidden = true;
+function choicesOfButton({ gpus, count, free = '', uses = '' }) {
   const all = gpus.split(',');
-  const chosen = Number(count ?? all.length);
+  return all.map((gpu, i) => choiceOf(gpu, i < Number(count ?? all.length), free.split(',').includes(gpu), uses.split('\n')[i]));
+}
+
+/** Rows are live, so they know who has each GPU now. */
+function choicesOfRows({ reserve, gpu }) {
+  return [...document.querySelectorAll(`.gpu-list [data-gpu][data-reserve="${CSS.escape(reserve)}"]`)].map((button) => {
+    const row = button.closest('tr');
+    const use = [row.querySelector('[data-cell="user"]').textContent, row.querySelector('[data-cell="when"]').title].filter(Boolean).join('. ');
+    return choiceOf(button.dataset.gpu, button.dataset.gpu === gpu, row.classList.contains('free'), use);
+  });
+}
+
+function open(button) {
+  const { reserve, host } = button;
+  confirmation.hidden = true;
   fill(form.elements.node, reserve);
   dialog.querySelector('h2 span').textContent = host;
   const choices = dialog.querySelector('fieldset');
-  choices.replaceChildren(choices.firstElementChild, ...all.map((gpu, i) => choiceOf(gpu, i < chosen, free.split(',').includes(gpu), uses.split('\n')[i])));
+  choices.replaceChildren(choices.firstElementChild, ...(button.gpus ? choicesOfButton(button) : choicesOfRows(button)));
   message.textContent = '';
   showMeaning();
   dialog.addEventListener('close', holdFocus(), { once: true }); // the button may be disabled then
   dialog.showModal();
-  if (chosen > 0) enter(until);
+  if (choices.querySelector(':checked')) enter(until);
   else focus(choices.querySelector('input'));
 }
 
@@ -108,7 +121,10 @@ async function send() {
 
 document.addEventListener('click', (event) => {
   const button = event.target.closest('[data-reserve]');
-  if (button !== null) open(button.dataset);
+  if (button === null) return;
+  // A row loses its button once the GPU is reserved, so the focus returns to its link.
+  if (button.dataset.gpu) focus(button.closest('tr').querySelector('.node-link'));
+  open(button.dataset);
 });
 dialog.addEventListener('click', ({ target }) => {
   if (target.type !== 'button') return;

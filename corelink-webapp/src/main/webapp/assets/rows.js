@@ -20,7 +20,7 @@ function readRows() {
     const slash = key.lastIndexOf('/');
     const id = key.slice(0, slash);
     if (!nodes.has(id)) nodes.set(id, { heardAt: now - Number(seen), rows: [] });
-    const element = time.closest('tr');
+    const element = time.closest('.node-header, tr');
     const cells = new Map([...element.querySelectorAll('[data-cell]')].map((span) => [span.dataset.cell, placeOf(element, span)]));
     const tiles = element.querySelector('.tiles');
     const times = [...element.querySelectorAll('time:not([hidden])')];
@@ -58,7 +58,8 @@ function showCells(row, cells) {
     const place = row.cells.get(column);
     if (place) showCell(place, partsOf(cell));
   }
-  if (cells.trouble && row.cells.get('trouble')?.text) row.element.closest('.no-alerts')?.classList.remove('no-alerts');
+  if (cells.trouble && row.tiles && row.cells.get('trouble')?.text) row.element.closest('.no-alerts')?.classList.remove('no-alerts');
+  if (cells.status !== undefined) row.element.classList.toggle('free', cells.status === 'free');
   if (cells.level !== undefined) showLevel(row, cells.level);
 }
 
@@ -89,7 +90,7 @@ function apply(update) {
     if (!node) continue;
     node.heardAt = now - change.seen * 1_000;
     for (const row of node.rows) {
-      showChange(row, change.is, row.tiles ? change.row : { ...change.cells, ...change.gpus?.[row.gpu] });
+      showChange(row, change.is, row.gpu === '' ? change.row : { ...change.cells, ...change.gpus?.[row.gpu] });
     }
   }
   showAges();

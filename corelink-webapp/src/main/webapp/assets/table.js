@@ -52,6 +52,7 @@ function put(next, question) {
   // New rows do not change the search box: it may have text that was not sent yet.
   const ids = question.fields.has(box) ? [box.id, ...CHANGED] : CHANGED;
   steadily(() => {
+    document.getElementById('dashboard').className = next.getElementById('dashboard').className;
     for (const id of ids) {
       const [present, fresh] = [document, next].map((page) => page.getElementById(id));
       if (present && fresh) change(present, fresh, question);
@@ -207,8 +208,8 @@ function remember() {
 function recall() {
   const search = new URLSearchParams(location.search);
   const choice = JSON.parse(stored(CHOICE_KEY + viewOf(document)) ?? '{}');
-  const isWall = document.documentElement.classList.contains('kiosk');
-  if (Object.keys(choice).length > 0 && !isWall && !STATE.some((name) => search.has(name))) request(changed(choice), 'replace');
+  const canSort = part().querySelector('.sort') !== null && !document.documentElement.classList.contains('kiosk');
+  if (Object.keys(choice).length > 0 && canSort && !STATE.some((name) => search.has(name))) request(changed(choice), 'replace');
 }
 
 // ---- what a person does ----
@@ -274,6 +275,16 @@ function carry(link) {
   link.href = address.href;
 }
 
+/** A free GPU's tile leads to its row's button, which the open node has. */
+async function leadToReserve(tile, row) {
+  const key = keyOf(row) + tile.dataset.gpu;
+  const toggle = row.querySelector('.toggle');
+  if (toggle.ariaExpanded !== 'true') await follow(toggle);
+  await answered;
+  const target = rows().find((each) => keyOf(each) === key);
+  if (target) focus(target.querySelector('button') ?? linkOf(target));
+}
+
 function onClick(event) {
   const link = event.target.closest('a[data-table]');
   const action = event.target.closest('[data-action]')?.dataset.action;
@@ -285,10 +296,12 @@ function onClick(event) {
     follow(link, event.shiftKey);
   } else if (action) {
     ACTIONS[action]();
+  } else if (event.target.matches('.tiles .free')) {
+    leadToReserve(event.target, row);
   } else if (row && !event.target.closest('a, input, button') && getSelection().isCollapsed) {
     const toggle = row.querySelector('.toggle');
     if (toggle) follow(toggle);
-    else if (linkOf(row)) toggleMark(row);
+    else if (linkOf(row) && row.closest('.gpus')) toggleMark(row);
   }
 }
 
@@ -304,7 +317,7 @@ function onRowKey(event, row) {
   if (event.key === ' ') {
     const toggle = row.querySelector('.toggle');
     if (toggle) toggle.click();
-    else toggleMark(row);
+    else if (row.closest('.gpus')) toggleMark(row);
   } else if (next !== null) {
     const target = all[next];
     for (const link of row.querySelectorAll('a')) link.tabIndex = -1;
@@ -377,7 +390,7 @@ function onShown(event) {
     return;
   }
   const deciding = (part().dataset.deciding ?? '').split(' ').filter((column) => column !== '');
-  const isOutdated = viewOf(document) === 'nodes' && Object.values(event.detail.nodes).some((node) => 'severity' in node || 'access' in node);
+  const isOutdated = viewOf(document) === 'nodes' && Object.values(event.detail.nodes).some((node) => 'severity' in node || 'access' in node || 'outline' in node);
   if (!isOutdated && !deciding.includes('seen') && !isAnyIn(deciding, event.detail)) return;
   ordering ??= setTimeout(() => {
     ordering = null;
@@ -396,7 +409,7 @@ let reserved = null; // the last reservation, until the rows of the server have 
 
 /** Shows a reservation in its row before the node publishes it. */
 function showReserved() {
-  const button = reserved && part().querySelector(`[data-reserve="${CSS.escape(reserved.node)}"]`);
+  const button = reserved && part().querySelector(`[data-gpus][data-reserve="${CSS.escape(reserved.node)}"]`);
   const isOffered = button?.dataset.gpus.split(',').includes(reserved.gpus[0]);
   if (isOffered) {
     if (reserved.state === 'done') button.textContent = button.dataset.done;

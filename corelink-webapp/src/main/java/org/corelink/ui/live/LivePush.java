@@ -263,9 +263,10 @@ public final class LivePush implements AutoCloseable {
     /** The figures that pages show of a view, and the number of nodes that need attention, for the dashboard and the header. */
     Map<String, String> figures(ClusterView view) {
         Map<String, String> figures = Summary.of(view);
-        String attention = Integer.toString(sources.alerts().getAsInt());
-        figures.put("attention", attention);
-        figures.put("alerts", attention);
+        int alerts = sources.alerts().getAsInt();
+        figures.put("attention", Integer.toString(alerts));
+        figures.put("attentionText", Summary.attentionText(alerts));
+        figures.put("alerts", Integer.toString(alerts));
         figures.putAll(sources.figures().get());
         return figures;
     }

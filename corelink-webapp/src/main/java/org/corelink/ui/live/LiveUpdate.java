@@ -1,15 +1,18 @@
 package org.corelink.ui.live;
 
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Column;
+import org.corelink.cluster.GpuListCells;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeColumn;
 import org.corelink.cluster.NodeView;
@@ -18,6 +21,8 @@ import org.corelink.cluster.Row;
 import org.corelink.cluster.ViewChange;
 import org.corelink.cluster.ViewChange.NodeChange;
 import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemKind;
+import org.corelink.node.label.Label;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFactories;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +44,7 @@ import tools.jackson.core.ObjectWriteContext;
  * conditions. {@code cells} are those that all GPUs of the node share, {@code row} those of the list of nodes. With the cell
  * {@code trouble} comes its {@code level}, and in the list of nodes the short name of the {@code problem}. {@code severity} is there if the node needs more or less attention than before: the list of nodes
  * is sorted by it. {@code access} is there if the node's {@link NodeAccess} changed, which decides the links and buttons in its row.
+ * {@code outline} is there if the page's other parts for the node changed. {@code gpus} includes the {@link GpuListCells}.
  * {@code rows} has all nodes with their GPUs in order, but only if rows were added or removed. A cell is its
  * text, or an array of text, length of the bar (or null) and hint.
  */
@@ -53,6 +59,19 @@ final class LiveUpdate {
     private final ListCells list;
     private final long nowNanos;
     private final boolean isOfNodes;
+
+    /** What decides a node's notices, buttons and MIG rows, which are no cells. */
+    private record Outline(List<Label> labels, List<ProblemKind> alerts, boolean hasReadGpus, int migInstances) {
+        static Outline of(NodeView node) {
+            return new Outline(
+                    node.state().host().system().labels(),
+                    node.problems().stream().map(Problem::kind).toList(),
+                    node.state().hasReadGpus(),
+                    node.state().gpus().stream()
+                            .mapToInt(gpu -> gpu.inventory().mig().instances().size())
+                            .sum());
+        }
+    }
 
     private LiveUpdate(JsonGenerator json, ListCells list, long nowNanos, boolean isOfNodes) {
         this.json = json;
@@ -139,6 +158,9 @@ final class LiveUpdate {
         if (change.before() != null && access != NodeAccess.of(change.before())) {
             json.writeStringProperty("access", EnumWords.of(access));
         }
+        if (change.before() != null && !Outline.of(node).equals(Outline.of(change.before()))) {
+            json.writeBooleanProperty("outline", true);
+        }
         writeCells(
                 "row",
                 differing(change.before(), node),
@@ -161,20 +183,32 @@ final class LiveUpdate {
     }
 
     private void writeGpus(Map<String, Row> before, List<Row> rows) {
-        boolean started = false;
+        List<GpuChange> changes = new ArrayList<>();
         for (Row row : rows) {
             Row same = before.get(row.gpuKey());
-            Map<String, Cell> cells =
-                    same != null && row.hasSameCellsAs(same) ? Map.of() : differing(GPU_COLUMNS, same, row);
-            if (!cells.isEmpty() && !started) {
-                json.writeObjectPropertyStart("gpus");
-                started = true;
+            Map<String, Cell> cells = changed(same == null ? Map.of() : GpuListCells.of(same), GpuListCells.of(row));
+            if (same == null || !row.hasSameCellsAs(same)) {
+                cells.putAll(differing(GPU_COLUMNS, same, row));
             }
-            writeCells(row.gpuKey(), cells, row::problem, false);
+            changes.add(new GpuChange(row.gpuKey(), row, cells));
+            Map<String, Map<String, Cell>> instances = same == null ? Map.of() : GpuListCells.ofInstances(same);
+            GpuListCells.ofInstances(row)
+                    .forEach((key, after) -> changes.add(
+                            new GpuChange(key, row, changed(instances.getOrDefault(key, Map.of()), after))));
         }
-        if (started) {
+        if (changes.stream().anyMatch(change -> !change.cells.isEmpty())) {
+            json.writeObjectPropertyStart("gpus");
+            changes.forEach(change -> writeCells(change.key, change.cells, change.row::problem, false));
             json.writeEndObject();
         }
+    }
+
+    private record GpuChange(String key, Row row, Map<String, Cell> cells) {}
+
+    private static Map<String, Cell> changed(Map<String, Cell> before, Map<String, Cell> after) {
+        Map<String, Cell> changed = new TreeMap<>(after);
+        before.forEach(changed::remove);
+        return changed;
     }
 
     /** The cells that differ; all cells if there was no such row before. */

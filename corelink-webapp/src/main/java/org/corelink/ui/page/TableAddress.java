@@ -51,7 +51,9 @@ public record TableAddress(View view, RowSelection selection, int page, int size
     private static final String PAGE = "page";
     private static final String SIZE = "size";
     public static final String KIOSK = "kiosk";
-    private static final List<String> KEPT = List.of(KIOSK, "transport", "by", GROUP, OPEN);
+
+    /** The last three are those of a single node's charts. */
+    private static final List<String> KEPT = List.of(KIOSK, "transport", "by", GROUP, OPEN, "from", "to", "metric");
 
     /** How the page shows the cluster. */
     public enum View {

@@ -17,8 +17,13 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Summary;
 import org.corelink.cluster.ViewChange;
+import org.corelink.cluster.Views;
 import org.corelink.gossip.Condition;
 import org.corelink.gossip.MemberState;
+import org.corelink.node.NodeMetric;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuInventory;
+import org.corelink.node.gpu.GpuInventory.MigPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -159,5 +164,47 @@ class LiveUpdateTest {
                 && (parts[1].equals("is")
                         || parts[1].equals("own")
                         || Json.list(rows.get(parts[0])).contains(parts[1]));
+    }
+
+    private static NodeView withInstances(Integer... usedMiB) {
+        NodeView node = node("a", 0);
+        Gpu gpu = node.state().gpus().getFirst();
+        GpuInventory card = gpu.inventory();
+        List<MigPartition.Instance> instances = new ArrayList<>();
+        for (Integer used : usedMiB) {
+            instances.add(new MigPartition.Instance(instances.size(), 1, 0, null, used, 10_240));
+        }
+        GpuInventory divided = new GpuInventory(
+                0,
+                card.model(),
+                card.identity(),
+                card.memoryMiB(),
+                card.powerLimits(),
+                card.pcie(),
+                new MigPartition(true, instances),
+                null,
+                null);
+        return with(node, List.of(new Gpu(divided, gpu.reading(), gpu.condition())), null);
+    }
+
+    @Test
+    void migInstancesHaveRowsOfTheirOwn() {
+        assertThat(json(view(1, withInstances(20, 20)), view(2, withInstances(20, 5_120)), Map.of()))
+                .contains("\"gpus\":{\"0.1\":{\"mem\":[\"5.0 / 10 GB\",50],\"user\":\"in use\"}}")
+                .doesNotContain("outline");
+        assertThat(json(view(1, withInstances(20)), view(2, withInstances(20, 20)), Map.of()))
+                .contains("\"outline\":true");
+    }
+
+    @Test
+    void rowLearnsThatItsGpuIsFreeAndThatJobsWait() {
+        NodeView busy = node("a", 0);
+        NodeView free = with(busy, List.of(busy.state().gpus().getFirst().withFree(true)), null);
+        assertThat(json(view(1, busy), view(2, free), Map.of())).contains("\"status\":\"free\"");
+        assertThat(json(view(1, free), view(2, busy), Map.of())).contains("\"status\":\"\"");
+        NodeView queued = Views.saying(
+                free, free.state().with(free.state().host().system().with(Map.of(NodeMetric.WAITING, 193.0))));
+        assertThat(json(view(1, free), view(2, queued), Map.of()))
+                .contains("\"row\":{\"queued\":\"193 queued\"}", "\"when\":\"a queued job may take it\"");
     }
 }

@@ -178,7 +178,7 @@ class BrowserIT extends SharedConsole {
     @Test
     void signingOutLeadsToTheSignInPage() {
         browser.signIn("", account);
-        browser.await("the table", () -> browser.is("table.nodes"));
+        browser.await("the table", () -> browser.is("table.gpu-list"));
         browser.find(".account > summary").click();
         browser.find("form[action$='sign-out'] button").click();
         browser.await("the sign-in page", () -> browser.is("#password"));

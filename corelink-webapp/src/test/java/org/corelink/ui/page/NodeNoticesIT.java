@@ -58,9 +58,9 @@ class NodeNoticesIT {
                 TestingConsole first = withGpus(builder("ws1").set("CORELINK_GOSSIP_INTERFACES", cable(network)));
                 TestBrowser browser = new TestBrowser(first.port())) {
             browser.signIn("", account);
-            browser.await("the link in place of the users", () -> browser.is(".nodes .c-user .elsewhere"));
+            browser.await("the link in place of the users", () -> browser.is(".node-header .elsewhere"));
             browser.picture(Path.of("target", "screenshots", "unencrypted-list.png"));
-            assertThat(browser.all(".nodes .elsewhere")).hasSize(1);
+            assertThat(browser.all("#part .elsewhere")).hasSize(1);
             assertThat(browser.is("#part[data-deciding~=user]"))
                     .as("the list reloads whenever a user changes")
                     .isFalse();
@@ -81,7 +81,7 @@ class NodeNoticesIT {
             browser.open("");
             browser.await(
                     "the drained node",
-                    () -> browser.texts(".nodes [data-cell=trouble]").contains("In maintenance"));
+                    () -> browser.texts(".node-header [data-cell=trouble]").contains("In maintenance"));
             browser.picture(Path.of("target", "screenshots", "maintenance-list.png"));
             assertThat(browser.complaints()).isEmpty();
         }

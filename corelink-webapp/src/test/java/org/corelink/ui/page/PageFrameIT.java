@@ -127,7 +127,7 @@ class PageFrameIT extends SharedConsole {
     }
 
     static final List<PagesIT.Page> LIVE_PAGES = List.of(
-            new PagesIT.Page("cluster", "cluster.xhtml?x=1&y=%C3%A4", "table.nodes"),
+            new PagesIT.Page("cluster", "cluster.xhtml?x=1&y=%C3%A4", "table.gpu-list"),
             new PagesIT.Page("events", "events.xhtml?kind=joined&text=sim%2D", "table.events"));
 
     @ParameterizedTest

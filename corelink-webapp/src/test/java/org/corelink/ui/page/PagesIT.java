@@ -41,7 +41,7 @@ class PagesIT extends SharedConsole {
     /** All pages for people who have signed in. A new page is a new line, and is held to all of this. */
     static final List<Page> PAGES = List.of(
             new Page("cluster", "cluster.xhtml", "#connection[data-state=live]"),
-            new Page("open-node", "cluster.xhtml?open={sim-001}", "table.gpus"),
+            new Page("open-node", "cluster.xhtml?group=rack&open={sim-001}", ".opened .gpu-list"),
             new Page("gpus", "cluster.xhtml?view=gpus", "#connection[data-state=live]"),
             new Page("nothing-found", "cluster.xhtml?view=nodes&q=no-such-text", ".nothing"),
             new Page("map", "cluster.xhtml?view=map", "#connection[data-state=live]"),

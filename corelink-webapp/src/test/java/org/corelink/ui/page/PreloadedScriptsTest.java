@@ -21,8 +21,9 @@ class PreloadedScriptsTest {
     private static final Pattern IMPORT = Pattern.compile("(?:from|import) '\\./([\\w-]+)\\.js'");
     private static final Pattern PRELOADED = Pattern.compile("<ui:repeat value=\"#\\{\\[([^]]*)]}\" var=\"script\">");
 
-    /** Scripts of the map, of wall displays and of other pages. */
-    private static final Set<String> ELSEWHERE = Set.of("map", "kiosk", "wall", "trouble", "count");
+    /** Scripts of the other views, of wall displays, of a single node's charts and of other pages. */
+    private static final Set<String> ELSEWHERE =
+            Set.of("map", "kiosk", "wall", "trouble", "count", "history", "sparkline");
 
     @Test
     void theSignInPagePreloadsTheScriptsOfTheStartPage() throws IOException {
@@ -32,7 +33,7 @@ class PreloadedScriptsTest {
 
     private static Set<String> scriptsOfStartPage() throws IOException {
         Deque<String> open = new ArrayDeque<>(found(MODULE, "WEB-INF/templates/page.xhtml"));
-        open.addAll(found(MODULE, "WEB-INF/views/cluster.xhtml"));
+        open.addAll(found(MODULE, "cluster.xhtml"));
         open.removeAll(ELSEWHERE);
         Set<String> all = new TreeSet<>();
         while (!open.isEmpty()) {

@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Takes the pictures of the manual: of a sealed cluster, on a network that ends on this node. Its name is not that of a
@@ -136,16 +138,19 @@ class SitePictures {
     }
 
     /** The dashboard shows what {@code --simulate} shows: a lab with few faults. */
-    @Test
-    void ofTheDashboard(@TempDir Path own) throws Exception {
-        try (TestingConsole lab =
-                        cluster(own).set("CORELINK_SIMULATE_FAULTS", "0").start();
+    @ParameterizedTest
+    @CsvSource({"cluster, 20", "lab, 2"})
+    void ofTheDashboard(String name, int simulated, @TempDir Path own) throws Exception {
+        try (TestingConsole lab = cluster(own)
+                        .set("CORELINK_SIMULATE_FAULTS", "0")
+                        .simulatedNodes(simulated)
+                        .start();
                 TestBrowser browser = new TestBrowser(lab.port())) {
             TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
             browser.signIn("cluster.xhtml", account);
-            browser.size(1440, 720);
+            browser.size(1440, 800);
             browser.theme("dark");
-            take(browser, new PagesIT.Page("cluster", "cluster.xhtml", "#connection[data-state=live]"));
+            take(browser, new PagesIT.Page(name, "cluster.xhtml", "#connection[data-state=live]"));
         }
     }
 
@@ -165,7 +170,7 @@ class SitePictures {
                 browser.signIn("", account);
                 browser.size(1440, 720);
                 browser.theme("dark");
-                take(browser, new PagesIT.Page("host", "", ".gpu-cards figure canvas"));
+                take(browser, new PagesIT.Page("host", "", "figure[data-gpu] canvas"));
             }
         } finally {
             training.destroy();

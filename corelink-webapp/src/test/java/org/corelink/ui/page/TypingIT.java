@@ -128,7 +128,7 @@ class TypingIT {
             browser.await("the question", () -> typist.is("asked > arguments[0]", before));
             write("#q", Keys.DELETE, Keys.TAB);
             typist.awaitAnswers();
-            browser.await("all nodes", () -> browser.all(".nodes .tiles").size() == 4);
+            browser.await("all nodes", () -> browser.all(".node-header").size() == 4);
             assertThat(typist.valueOf("#q")).isEqualTo("");
             assertThat(browser.place()).doesNotContain("sim-001");
         }

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Row;
@@ -32,9 +31,6 @@ public class ClusterPage {
     /** More nodes cannot be read on a wall display as a list: see kiosk.js. */
     private static final int NODES_ON_A_WALL = 14;
 
-    /** Parameters of the plots of a single host. All others are about the list of nodes. */
-    private static final Set<String> PERIOD = Set.of("from", "to");
-
     private final ConsoleFacts facts;
     private final ClusterView view;
     private final ClusterSearch search;
@@ -42,10 +38,12 @@ public class ClusterPage {
     private final View shown;
     private final List<String> missing;
     private final StalledPrograms stalled;
-    private final boolean alone;
+    private final boolean isSmall;
 
     /** Computed once, although pages ask several times. */
     private @Nullable NodeTable nodes;
+
+    private @Nullable List<GpuListRow> labRows;
 
     private @Nullable GpuTable table;
 
@@ -55,9 +53,11 @@ public class ClusterPage {
     public ClusterPage(Console console, PageFrame frame, HttpServletRequest request) {
         this.stalled = new StalledPrograms(console);
         this.facts = console.get(ConsoleFacts.class);
-        this.missing = console.get(ConsoleGossip.class)
-                .missingNodes(console.view(), System.nanoTime())
-                .causes();
+        this.missing = frame.isSingle() && !frame.isKiosk()
+                ? List.of()
+                : console.get(ConsoleGossip.class)
+                        .missingNodes(console.view(), System.nanoTime())
+                        .causes();
         // Updates start where this view ends.
         this.view = console.get(LivePush.class).shown();
         this.summary = Summary.of(view);
@@ -71,8 +71,8 @@ public class ClusterPage {
                 new SearchContext(System.nanoTime(), request.getRemoteUser()));
         boolean full = frame.isKiosk() && !isChosen && view.nodes().size() > NODES_ON_A_WALL;
         this.shown = full ? View.MAP : search.address().view();
-        this.alone =
-                view.isSingle() && PERIOD.containsAll(request.getParameterMap().keySet());
+        // A row for each GPU can't be read across a room.
+        this.isSmall = !frame.isKiosk() && LabTable.fits(view);
     }
 
     /** A parameter that is given several times, as by checkboxes, is a list. */
@@ -80,9 +80,34 @@ public class ClusterPage {
         return Optional.ofNullable(request.getParameterValues(name)).map(values -> String.join(",", values));
     }
 
-    /** Whether the cluster consists of this node, and the address asks for nothing else: then the page shows its GPUs. */
+    /** Classes of the style sheet, by which smaller clusters get less above the table. */
+    public String getSizeClass() {
+        return (isSmall ? "small" : "") + (isSmall && view.isSingle() ? " single" : "");
+    }
+
+    /** Whether the list of nodes has a row for each GPU. */
+    public boolean isLab() {
+        return isSmall && shown == View.NODES && !search.isGrouped();
+    }
+
+    /** Whether the cluster consists of this node, whose charts and alerts then follow the table. */
     public boolean isAlone() {
-        return alone;
+        return isLab() && view.isSingle();
+    }
+
+    public List<GpuListRow> getLabRows() {
+        List<GpuListRow> made = labRows == null ? LabTable.rows(getNodes(), search) : labRows;
+        labRows = made;
+        return made;
+    }
+
+    /** Whether some of these rows say more about their GPU than its index. */
+    public boolean hasNotes(List<GpuListRow> rows) {
+        return rows.stream().anyMatch(row -> !row.note().isEmpty());
+    }
+
+    public String attentionText(int alerts) {
+        return Summary.attentionText(alerts);
     }
 
     /** How the page shows the cluster: {@code "nodes"}, {@code "gpus"} or {@code "map"}. */

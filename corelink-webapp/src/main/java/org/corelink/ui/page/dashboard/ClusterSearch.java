@@ -120,6 +120,10 @@ public final class ClusterSearch {
         return address.kept().containsKey(TableAddress.GROUP);
     }
 
+    boolean isKiosk() {
+        return address.kept().containsKey(TableAddress.KIOSK);
+    }
+
     /** Whether rows can be missing because of the query. */
     public boolean isFiltered() {
         return !selection().query().isAll();

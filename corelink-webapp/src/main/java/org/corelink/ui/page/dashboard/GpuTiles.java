@@ -13,13 +13,13 @@ final class GpuTiles {
 
     private GpuTiles() {}
 
-    /** An element for each GPU. GPUs that the search does not find are marked. */
-    static String html(NodeView node, Set<String> found) {
+    /** An element for each word of {@link NodeColumn#tiles}. GPUs that the search does not find are marked. */
+    static String html(NodeView node, String tiles, Set<String> found) {
         List<Gpu> gpus = node.state().gpus();
         if (gpus.isEmpty()) {
             return "";
         }
-        String[] words = NodeColumn.tiles(node).split(" ", -1);
+        String[] words = tiles.split(" ", -1);
         StringBuilder html = new StringBuilder();
         for (int place = 0; place < words.length; place++) {
             boolean other = !found.contains(Integer.toString(gpus.get(place).index()));

@@ -2,6 +2,7 @@ package org.corelink.ui.page.dashboard;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.corelink.cluster.Cell;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.NodeColumn;
@@ -18,7 +20,6 @@ import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.cluster.search.RowSelection;
 import org.corelink.cluster.search.RowSelection.SortKey;
-import org.corelink.shared.EnumWords;
 import org.corelink.ui.page.dashboard.TableRow.CellView;
 import org.corelink.ui.page.node.NodeAddress;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +33,14 @@ public final class NodeTable {
     private final List<NodeLine> lines;
     private final int total;
     private final List<Row> rows;
+    private final Map<String, NodeHead> heads;
 
     private NodeTable(ClusterSearch search, List<NodeLine> lines, ClusterView view) {
         this.search = search;
         this.lines = List.copyOf(lines);
         total = view.nodes().size();
         rows = lines.isEmpty() ? Row.of(view) : List.of();
+        heads = NodeColumn.ALL.stream().collect(Collectors.toMap(NodeColumn::key, column -> head(column, search)));
     }
 
     /** The list of a view. */
@@ -60,16 +63,16 @@ public final class NodeTable {
         Set<String> usual = OpenRows.usual(view, search);
         List<NodeLine> lines = new ArrayList<>();
         NodeView before = null;
+        int groupNumber = 0;
         for (Map.Entry<NodeView, Set<String>> entry : found.entrySet()) {
             NodeView node = entry.getKey();
-            ProblemGroup problem = problems.get(node);
-            boolean isFirst = problem != null && problem.nodes().getFirst().equals(node);
+            NodeGroups.Head group = heads.above(node, before);
+            groupNumber += group == null ? 0 : 1;
             lines.add(NodeLine.of(
                     node,
                     NodeAddress.of(node, view.nodes()),
                     entry.getValue(),
-                    heads.above(node, before),
-                    new Place(problem, isFirst),
+                    new Place(groupNumber, group, problems.get(node), false),
                     usual,
                     search));
             before = node;
@@ -94,30 +97,48 @@ public final class NodeTable {
         return lines;
     }
 
-    /** The lines of the page. Of a closed group of equal problems, only the first one is there, because it has the head. */
+    /** The rows of the page: a row for each group of equal problems, and its nodes only if it is open. PrimeFaces may sort the list. */
     public List<NodeLine> getRows() {
-        return lines.stream()
-                .filter(line -> !line.isFolded() || line.place().isFirst())
-                .toList();
+        List<NodeLine> shown = new ArrayList<>();
+        for (NodeLine line : lines) {
+            ProblemGroup problem = line.place().problem();
+            if (problem != null
+                    && problem.nodes().getFirst().id().equals(line.node().id())) {
+                shown.add(line.headOf(problem));
+            }
+            if (problem == null || problem.open()) {
+                shown.add(line);
+            }
+        }
+        return shown;
     }
 
-    /** Class of the style sheet for the width of the names. */
-    public String getNameClass() {
-        int longest = lines.stream()
-                .mapToInt(line -> line.cells().get("node").text().length())
-                .max()
-                .orElse(0);
-        return longest > LONG_NAME ? "long-names" : "";
+    /** Classes of the style sheet for the width of the names, and for columns that are left out. */
+    public String getStyleClass() {
+        boolean hasLongNames =
+                lines.stream().anyMatch(line -> line.cells().get("node").text().length() > LONG_NAME);
+        boolean hasAlerts = lines.stream()
+                .anyMatch(line -> !line.cells().get("trouble").text().isEmpty());
+        return "nodes" + (hasLongNames ? " long-names" : "") + (hasAlerts ? "" : " no-alerts")
+                + (isOffering() ? " offering" : "");
+    }
+
+    public boolean isGrouped() {
+        return lines.stream().anyMatch(line -> line.place().group() != null);
+    }
+
+    public boolean isAnyOpen() {
+        return lines.stream().anyMatch(NodeLine::open);
     }
 
     /** Columns besides those of the search whose changes change the lines, as {@link ClusterSearch#getDeciding}. */
     public String getDeciding() {
-        return lines.stream().anyMatch(NodeLine::isPartial) ? " " + Column.UTILIZATION.key() : "";
+        return lines.stream().anyMatch(NodeLine::partial) ? " " + Column.UTILIZATION.key() : "";
     }
 
     /** Whether the search is for free GPUs, so that each line offers to reserve them. */
     public boolean isOffering() {
-        return search.selection().query().wantedFree() > 0;
+        return search.selection().query().wantedFree() > 0 && !search.isKiosk();
     }
 
     /** Whether each word of the search is the name of something that exists, so that a GPU may match later. */
@@ -139,74 +160,69 @@ public final class NodeTable {
         return total;
     }
 
-    /** The heads of the columns; a link sorts by its column, the highest first, or ends that. */
-    public List<NodeHead> getHeads() {
+    /** The heads of the columns, by key. */
+    public Map<String, NodeHead> getHeads() {
+        return heads;
+    }
+
+    /** Its link sorts by the column, the highest first, or ends that. */
+    private static NodeHead head(NodeColumn column, ClusterSearch search) {
         List<SortKey> sort = search.selection().sort();
-        return NodeColumn.ALL.stream()
-                .map(column -> {
-                    Column subject = Column.ofKey(column.key()).orElseThrow();
-                    // Names begin with A, and problems with the worst.
-                    boolean ascending =
-                            Set.of("node", "model", "user", "trouble").contains(column.key());
-                    boolean sorted = !sort.isEmpty() && sort.getFirst().column() == subject;
-                    String direction = !sorted ? "none" : sort.getFirst().ascending() ? "ascending" : "descending";
-                    List<SortKey> next = sorted ? List.of() : List.of(new SortKey(subject, ascending));
-                    return new NodeHead(
-                            column.key(),
-                            direction,
-                            search.address()
-                                    .with(search.selection().sortedBy(next))
-                                    .toString());
-                })
-                .toList();
+        Column subject = Column.ofKey(column.key()).orElseThrow();
+        String direction = "none";
+        // Names begin with A, and problems with the worst.
+        boolean ascending = Set.of("node", "model", "user", "trouble").contains(column.key());
+        List<SortKey> next = List.of(new SortKey(subject, ascending));
+        if (!sort.isEmpty() && sort.getFirst().column() == subject) {
+            direction = sort.getFirst().ascending() ? "ascending" : "descending";
+            next = List.of();
+        }
+        return new NodeHead(
+                direction,
+                search.address().with(search.selection().sortedBy(next)).toString());
     }
 
     /**
      * The head of a column.
      *
-     * @param key of the column
      * @param direction {@code none}, {@code ascending} or {@code descending}
      * @param link changes the order
      */
-    public record NodeHead(String key, String direction, String link) {}
+    public record NodeHead(String direction, String link) {}
 
     /**
-     * The place of a node among nodes with the same problem.
+     * The place of a row among groups.
      *
-     * @param problem these nodes; null if they have rows of their own
-     * @param isFirst whether the node is the first of them
+     * @param groupNumber counts the groups by a label. PrimeFaces sorts by it, and starts a header where it changes
+     * @param group the header of the group that begins with this node; null for none
+     * @param problem the nodes with the same problem; null if they have rows of their own
+     * @param isHead whether the row stands for all of those
      */
-    public record Place(@Nullable ProblemGroup problem, boolean isFirst) {}
+    public record Place(
+            int groupNumber,
+            NodeGroups.@Nullable Head group,
+            @Nullable ProblemGroup problem,
+            boolean isHead) {}
 
     /**
      * A node as the page shows it.
      *
-     * @param id of the node
      * @param page address of the page of the node
      * @param styleClass the state of the node, and how bad its worst problem is
      * @param cells by the keys of {@link NodeColumn}
-     * @param tiles of its GPUs, as HTML that contains no text of users
-     * @param found indexes of the GPUs that the search finds, for the map
-     * @param isPartial whether the search finds only some of the GPUs; the line then names the users of these
+     * @param foundGpus indexes of the GPUs that the search finds
      * @param link opens the GPUs of the node, or closes them
      * @param open whether its GPUs are open
-     * @param gpus the GPUs, if they are open
-     * @param group the head of the group that begins with this node; null for none
-     * @param place among nodes with the same problem
      * @param offer what can be reserved here; null for nothing
      */
     public record NodeLine(
-            String id,
+            NodeView node,
             String page,
             String styleClass,
             Map<String, CellView> cells,
-            String tiles,
-            String found,
-            boolean isPartial,
+            Set<String> foundGpus,
             String link,
             boolean open,
-            List<TableRow> gpus,
-            NodeGroups.@Nullable Head group,
             Place place,
             @Nullable FreeOffer offer) {
         /** GPUs that have room for a word each. */
@@ -218,20 +234,33 @@ public final class NodeTable {
         private static final int IN_A_LINE = 16;
         private static final int NAME_BEGIN = 10;
         private static final int NAME_END = 11;
-        private static final List<Column> GPU_COLUMNS = List.of(
-                Column.GPU,
-                Column.MODEL,
-                Column.UTILIZATION,
-                Column.MEMORY,
-                Column.TEMPERATURE,
-                Column.POWER,
-                Column.USER,
-                Column.RUN,
-                Column.TROUBLE);
 
         public NodeLine {
             cells = Map.copyOf(cells);
-            gpus = List.copyOf(gpus);
+        }
+
+        public String id() {
+            return node.id().value();
+        }
+
+        /** The found GPUs, for the map. */
+        public String found() {
+            return String.join(" ", foundGpus);
+        }
+
+        /** Whether the search finds only some of the GPUs; the line then names the users of these. */
+        public boolean partial() {
+            return foundGpus.size() < node.state().gpus().size();
+        }
+
+        /** Its GPUs as HTML that contains no text of users. */
+        public String tiles() {
+            return place.isHead() ? "" : GpuTiles.html(node, cells.get("util").text(), foundGpus);
+        }
+
+        /** The rows of an open node. */
+        public List<GpuListRow> gpus() {
+            return open ? GpuListRow.of(this, 0, _ -> true) : List.of();
         }
 
         /** The name with its middle left out, because nodes differ in its end; null if it is short. */
@@ -242,15 +271,6 @@ public final class NodeTable {
                     : name.substring(0, NAME_BEGIN) + "…" + name.substring(name.length() - NAME_END + 1);
         }
 
-        /** Whether its GPUs have several models, which are then in the row of each GPU. */
-        public boolean isMixed() {
-            return gpus.stream()
-                            .map(gpu -> gpu.getCells().get(Column.MODEL.key()).text())
-                            .distinct()
-                            .count()
-                    > 1;
-        }
-
         /** Class of the style sheet for the tiles, by their number. */
         public String tilesClass() {
             int tiles = cells.get("util").text().split(" ", -1).length;
@@ -258,59 +278,53 @@ public final class NodeTable {
                     + (tiles > WITH_WORDS ? " many" : "") + (tiles > IN_A_LINE ? " in-lines" : "");
         }
 
-        /** The head of nodes with the same problem, which stands above the first of them; null for none. */
+        /** The nodes with the same problem, if this row stands for them; else null. */
         public @Nullable ProblemGroup head() {
-            return place.isFirst() ? place.problem() : null;
+            return place.isHead() ? place.problem() : null;
         }
 
-        /** Whether the row of the head stands for this node. */
-        public boolean isFolded() {
-            return place.problem() != null && !place.problem().open();
+        /** The row above this node that stands for all nodes of the group. */
+        private NodeLine headOf(ProblemGroup problem) {
+            Map<String, CellView> texts = new HashMap<>();
+            cells.keySet().forEach(key -> texts.put(key, new CellView(Cell.of(""))));
+            texts.put("trouble", new CellView(Cell.of(problem.title())));
+            return new NodeLine(
+                    node,
+                    page,
+                    "equals " + problem.level(),
+                    texts,
+                    foundGpus,
+                    problem.link(),
+                    false,
+                    new Place(place.groupNumber(), place.group(), problem, true),
+                    null);
         }
 
         private static NodeLine of(
-                NodeView node,
-                String page,
-                Set<String> found,
-                NodeGroups.@Nullable Head group,
-                Place place,
-                Set<String> usual,
-                ClusterSearch search) {
+                NodeView node, String page, Set<String> found, Place place, Set<String> usual, ClusterSearch search) {
             String id = node.id().value();
             // Names are readable, and shorten the page.
             String openBy = node.nameTaken() || node.name().contains(" ") ? id : node.name();
             OpenRows rows = OpenRows.of(search.address(), usual);
             boolean open = rows.keys().contains(id) || rows.keys().contains(openBy);
-            long now = search.context().nowNanos();
+            Map<String, CellView> cells = new HashMap<>();
+            for (NodeColumn column : NodeColumn.ALL) {
+                Cell cell = column.key().equals(Column.USER.key())
+                        ? NodeColumn.users(Row.of(node).filter(row -> found.contains(row.gpuKey())))
+                        : column.cell().apply(node);
+                cells.put(column.key(), new CellView(cell));
+            }
             return new NodeLine(
-                    id,
+                    node,
                     page,
                     styleClass(node)
                             + (open ? " open" : "")
                             + (place.problem() == null ? "" : " equal")
-                            + (NodeColumn.tiles(node).contains(NodeColumn.HOT) ? " heat" : ""),
-                    NodeColumn.ALL.stream()
-                            .collect(Collectors.toMap(
-                                    NodeColumn::key,
-                                    column -> new CellView(
-                                            column.key().equals(Column.USER.key())
-                                                    ? NodeColumn.users(
-                                                            Row.of(node).filter(row -> found.contains(row.gpuKey())))
-                                                    : column.cell().apply(node)))),
-                    GpuTiles.html(node, found),
-                    String.join(" ", found),
-                    !Row.of(node)
-                            .filter(row -> row.gpu() != null)
-                            .map(Row::gpuKey)
-                            .allMatch(found::contains),
+                            + (cells.get("util").text().contains(NodeColumn.HOT) ? " heat" : ""),
+                    cells,
+                    found,
                     open ? rows.closing(List.of(id, openBy)) : rows.opening(openBy),
                     open,
-                    open
-                            ? Row.of(node)
-                                    .map(row -> new TableRow(row, GPU_COLUMNS, false, now, null, page))
-                                    .toList()
-                            : List.of(),
-                    group,
                     place,
                     offer(node, found, search.selection().query().wantedFree()));
         }
@@ -331,7 +345,7 @@ public final class NodeTable {
                     .findFirst()
                     .map(problem -> " " + problem.level().styleClass())
                     .orElse("");
-            return "is-" + EnumWords.of(node.membership()) + level;
+            return TableRow.stateClass(node) + level;
         }
     }
 }

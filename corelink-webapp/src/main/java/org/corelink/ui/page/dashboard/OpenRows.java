@@ -48,9 +48,7 @@ record OpenRows(TableAddress address, Set<String> keys, boolean isRoomy) {
     /** The ids of the nodes whose GPUs have room in a small cluster, that of this console first; none while a person searches. */
     static Set<String> usual(ClusterView view, ClusterSearch search) {
         List<NodeView> nodes = view.nodes();
-        if (nodes.size() > MOST_NODES
-                || search.isFiltered()
-                || search.address().kept().containsKey(TableAddress.KIOSK)) {
+        if (nodes.size() > MOST_NODES || search.isFiltered() || search.isKiosk()) {
             return Set.of();
         }
         Set<String> open = new HashSet<>();

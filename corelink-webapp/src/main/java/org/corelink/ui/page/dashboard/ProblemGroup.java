@@ -17,11 +17,13 @@ import org.corelink.cluster.health.ProblemKind;
 import org.corelink.cluster.search.Query;
 import org.corelink.node.label.Label;
 import org.corelink.shared.EnumWords;
+import org.corelink.ui.page.Labels;
 
 /**
- * Many nodes with the same worst problem. In the list of nodes, they are one row that can be opened.
+ * Many nodes with the same worst problem, or the rest of a long list of nodes with problems. In the list of nodes, they are one row that can
+ * be opened.
  *
- * @param kind of the problem
+ * @param kind of the worst problem
  * @param nodes in the order of the list
  * @param shared label of all these nodes that others do not have, such as {@code "rack r3"}; empty for none
  * @param link opens it, or closes it
@@ -32,6 +34,12 @@ public record ProblemGroup(
         ProblemKind kind, List<NodeView> nodes, String shared, String link, boolean open, String key) {
     /** From this number of nodes, pages show an equal problem once. */
     static final int MANY = 6;
+
+    /** With more rows of problems, the first screen would have no other node. Only {@link #WORST_ROWS} stay then. */
+    private static final int MAX_ROWS = 12;
+
+    private static final int WORST_ROWS = 5;
+    private static final String REST = OpenRows.PROBLEM + "more";
 
     /** Searches for these columns look for problems. All others look for nodes, which must be in sight. */
     private static final Set<Column> OF_PROBLEMS = Set.of(Column.PROBLEM, Column.TROUBLE, Column.STATE);
@@ -72,7 +80,24 @@ public record ProblemGroup(
                 equal.forEach(node -> groups.put(node, group));
             }
         }
+        if (!search.isFiltered() && !search.isGrouped() && !search.isKiosk()) {
+            foldRest(sorted, all, groups, OpenRows.of(search.address(), Set.of()));
+        }
         return groups;
+    }
+
+    private static void foldRest(
+            List<NodeView> sorted, List<NodeView> all, Map<NodeView, ProblemGroup> groups, OpenRows open) {
+        List<NodeView> troubled = sorted.stream().filter(NodeView::isInTrouble).toList();
+        List<NodeView> rows = troubled.stream()
+                .filter(node -> !groups.containsKey(node)
+                        || groups.get(node).nodes().getFirst().equals(node))
+                .toList();
+        if (rows.size() > MAX_ROWS && troubled.size() < sorted.size()) {
+            List<NodeView> rest = troubled.subList(troubled.indexOf(rows.get(WORST_ROWS)), troubled.size());
+            ProblemGroup group = of(rest, all, REST, open);
+            rest.forEach(node -> groups.put(node, group));
+        }
     }
 
     private static ProblemGroup of(List<NodeView> equal, List<NodeView> all, String key, OpenRows rows) {
@@ -164,6 +189,10 @@ public record ProblemGroup(
     /** {@code "16 nodes"}. */
     public String text() {
         return nodes.size() + " nodes";
+    }
+
+    public String title() {
+        return key.equals(REST) ? Labels.text("nodes.otherAlerts") : kind.title();
     }
 
     /** Class for the style sheet, as a row of one of the nodes has it. */

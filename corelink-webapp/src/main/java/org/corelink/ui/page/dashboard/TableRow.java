@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Column;
+import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.Row;
 import org.corelink.cluster.health.Problem;
@@ -49,17 +50,6 @@ public final class TableRow {
         cells = columns.stream().collect(Collectors.toMap(Column::key, column -> new CellView(column.cell(row))));
     }
 
-    /** A line whose GPU waits for no GPU. */
-    TableRow(
-            Row row,
-            Collection<Column> columns,
-            boolean repeat,
-            long nowNanos,
-            NodeGroups.@Nullable Head group,
-            String page) {
-        this(row, columns, repeat, nowNanos, group, "", page);
-    }
-
     /** The head of the group that begins with this row; null for none. */
     public NodeGroups.@Nullable Head getGroup() {
         return group;
@@ -90,13 +80,21 @@ public final class TableRow {
 
     /** Classes for the style sheet: the state of the node, how bad the row's problem is, and whether the name repeats. */
     public String getStyleClass() {
-        String level = row.problem().map(TableRow::styleClass).orElse("");
-        return "is-" + EnumWords.of(row.node().membership())
-                + level
-                + (row.isFree() ? " free" : "")
+        return styleClass(row)
                 + (repeat ? " repeat" : "")
                 + (group == null ? "" : " group-start")
                 + (row.node().self() ? " self" : "");
+    }
+
+    /** The classes that rows.js keeps up to date. */
+    static String styleClass(Row row) {
+        return stateClass(row.node())
+                + row.problem().map(TableRow::styleClass).orElse("")
+                + (row.isFree() ? " free" : "");
+    }
+
+    static String stateClass(NodeView node) {
+        return "is-" + EnumWords.of(node.membership());
     }
 
     private static String styleClass(Problem problem) {

@@ -45,12 +45,14 @@ class NodeGroupsTest {
     void nodesStandBelowTheHeadOfTheirLabel() {
         List<NodeLine> lines = table(Map.of("group", "rack")).getLines();
         assertThat(lines).extracting(NodeLine::id).containsExactly("c", "b", "d", "a");
-        List<Head> heads =
-                lines.stream().map(NodeLine::group).filter(Objects::nonNull).toList();
+        List<Head> heads = lines.stream()
+                .map(line -> line.place().group())
+                .filter(Objects::nonNull)
+                .toList();
         assertThat(heads)
                 .extracting(Head::value, Head::nodes, head -> head.totals().get("gpus"))
                 .containsExactly(tuple("r1", 1, "2"), tuple("r2", 2, "4"), tuple("", 1, "2"));
-        assertThat(lines.get(2).group()).isNull();
+        assertThat(lines.get(2).place().group()).isNull();
     }
 
     @Test
@@ -87,6 +89,6 @@ class NodeGroupsTest {
     void labelThatNoNodeHasMakesNoGroups() {
         List<NodeLine> lines = table(Map.of("group", "floor")).getLines();
         assertThat(lines).extracting(NodeLine::id).containsExactly("a", "b", "c", "d");
-        assertThat(lines).allMatch(line -> line.group() == null);
+        assertThat(lines).allMatch(line -> line.place().group() == null);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.NodeColumn;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
 import org.corelink.cluster.health.Problem;
@@ -14,12 +15,18 @@ import org.corelink.cluster.health.ProblemKind;
 import org.corelink.cluster.search.SearchContext;
 import org.corelink.gossip.MemberState;
 import org.corelink.node.Detail;
+import org.corelink.node.NodeState;
+import org.corelink.node.gpu.Availability;
+import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuCondition;
+import org.corelink.node.gpu.GpuMetric;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.gpu.GpuProcess.Owner;
 import org.corelink.node.gpu.GpuReading;
 import org.corelink.node.gpu.GpuSample;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.node.reservation.ReservationReading;
 import org.corelink.ui.page.dashboard.NodeTable.NodeLine;
 import org.junit.jupiter.api.Test;
 
@@ -114,7 +121,7 @@ class NodeTableTest {
                     ClusterSearch.of(name -> Optional.ofNullable(parameters.get(name)), new SearchContext(1, null)));
             NodeLine line = table.getLines().getFirst();
             assertThat(line.cells().get("user").text()).isEqualTo(users);
-            assertThat(line.isPartial()).isEqualTo(users.equals("ben"));
+            assertThat(line.partial()).isEqualTo(users.equals("ben"));
         });
     }
 
@@ -160,11 +167,7 @@ class NodeTableTest {
 
     @Test
     void firstClickOnProblemsShowsTheWorstFirst() {
-        String link = table(Map.of()).getHeads().stream()
-                .filter(head -> head.key().equals("trouble"))
-                .findFirst()
-                .orElseThrow()
-                .link();
+        String link = table(Map.of()).getHeads().get("trouble").link();
         assertThat(link).isEqualTo("?view=nodes&sort=trouble");
         assertThat(ids(table(Map.of("sort", "trouble")))).startsWith("b", "d");
     }
@@ -175,7 +178,7 @@ class NodeTableTest {
                 Views.view(1, Views.named("gpu-cluster-feld-node-017", Views.node("a", 1)), Views.node("b", 1));
         NodeTable table = NodeTable.of(view, ClusterSearch.of(_ -> Optional.empty(), new SearchContext(1, null)));
         assertThat(table.getLines().stream().map(NodeLine::shortName)).containsExactly(null, "gpu-cluste…d-node-017");
-        assertThat(table.getNameClass()).isEqualTo("long-names");
+        assertThat(table.getStyleClass()).contains("long-names");
     }
 
     @Test
@@ -185,5 +188,17 @@ class NodeTableTest {
         assertThat(lines.getLast().link()).isEqualTo("?open=-");
         assertThat(lines.getFirst().gpus()).isEmpty();
         assertThat(lines.getFirst().link()).isEqualTo("?open=b+c");
+    }
+
+    @Test
+    void gpuThatAJobHoldsWithoutAProcessDiffersFromARecentlyUsedOne() {
+        NodeView node = Views.node("a", 0, 0);
+        List<Gpu> recent = node.state().gpus().stream()
+                .map(gpu -> gpu.with(GpuMetric.MEMORY_USED, 0).with(Availability.of(Reason.RECENT_USE)))
+                .toList();
+        Reservation notebook = new Reservation(List.of(0), "ben", null, "jupyter", null, true);
+        NodeState state =
+                node.state().with(recent, null).with(new ReservationReading(List.of(notebook), null, List.of()));
+        assertThat(NodeColumn.tiles(Views.saying(node, state))).isEqualTo("held 0");
     }
 }

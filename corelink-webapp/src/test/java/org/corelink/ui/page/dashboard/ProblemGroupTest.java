@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -32,9 +31,7 @@ class ProblemGroupTest {
 
     private static List<String> rows(NodeTable table) {
         return table.getRows().stream()
-                .flatMap(line -> Stream.of(
-                                line.head() == null ? null : line.head().text(), line.isFolded() ? null : line.id())
-                        .filter(Objects::nonNull))
+                .map(line -> line.head() == null ? line.id() : line.head().text())
                 .toList();
     }
 
@@ -73,5 +70,26 @@ class ProblemGroupTest {
     void searchForProblemsShowsEqualOnesOnceUnlessAllAreEqual() {
         assertThat(rows(table(6, Map.of("view", "nodes", "q", "problem")))).hasSize(6);
         assertThat(rows(table(6, Map.of("view", "nodes", "sort", "node")))).hasSize(8);
+    }
+
+    /** No state has enough nodes for a group of its own. */
+    private static NodeTable withAlerts(int count, Map<String, String> parameters) {
+        List<MemberState> states = List.of(MemberState.DOWN, MemberState.STALE, MemberState.SUSPECT);
+        Stream<NodeView> broken = IntStream.range(0, count)
+                .mapToObj(number -> Views.with(Views.node("n" + number, 50), states.get(number % 3), ""));
+        return NodeTable.of(
+                Views.view(
+                        1, Stream.concat(broken, Stream.of(Views.node("a", 10))).toArray(NodeView[]::new)),
+                ClusterSearch.of(name -> Optional.ofNullable(parameters.get(name)), new SearchContext(1, null)));
+    }
+
+    @Test
+    void longListOfAlertsLeavesRoomForOtherNodes() {
+        assertThat(rows(withAlerts(13, Map.of()))).hasSize(7).endsWith("8 nodes", "a");
+        assertThat(rows(withAlerts(13, Map.of("open", "*more")))).hasSize(15);
+        assertThat(rows(withAlerts(12, Map.of()))).hasSize(13);
+        assertThat(rows(withAlerts(13, Map.of("kiosk", "")))).hasSize(14);
+        assertThat(rows(withAlerts(13, Map.of("view", "nodes", "q", "problem"))))
+                .hasSize(13);
     }
 }

@@ -143,11 +143,22 @@ class StartPageIT {
     void userOfAGpuIsFoundByOpeningItsNode() {
         click(".nodes > tbody > tr", "sim-007");
         browser.await("its GPUs", () -> browser.all(".opened tbody tr").size() == 8);
-        assertThat(browser.texts(".opened tbody tr:nth-child(4) [data-cell=gpu]"))
-                .containsExactly("3");
+        assertThat(browser.texts(".opened tbody tr:nth-child(4) .node-link")).containsExactly("GPU 3");
+        assertThat(browser.find(".opened thead").getText()).contains("Utilization", "User", "Job", "Time");
         assertThat(browser.texts(".opened tbody tr:nth-child(4) [data-cell=user]"))
                 .allMatch(user -> List.of("anna", "ben", "chen", "deniz", "emma", "farid", "grace", "free")
                         .contains(user));
+    }
+
+    /** Half of the GPUs of sim-004 are always free. */
+    @Test
+    void freeTileLeadsToItsReserveButton() {
+        browser.open("?view=nodes&q=sim-004");
+        browser.click(".tiles .free[data-gpu='1']");
+        browser.await("the button", () -> browser.is(".opened .reserve[data-gpu='1']:focus"));
+        new Keyboard(browser).press(Keys.ENTER);
+        assertThat(browser.all("#reserve [name=gpu]")).hasSize(8);
+        assertThat(browser.texts("#reserve label:has(:checked)")).containsExactly("GPU 1 free");
     }
 
     @Test
@@ -278,6 +289,7 @@ class StartPageIT {
         search("waiting", "jobs queued on the node");
         eventually(() -> assertThat(browser.texts(".nodes [data-cell=node]"))
                 .containsExactlyInAnyOrder("sim-002", "sim-010", "sim-018"));
+        assertThat(browser.texts(".nodes [data-cell=queued]")).containsOnly("2 queued");
         browser.open("nodes/sim-002");
         eventually(() -> assertThat(browser.texts("#queue p")).contains("2 in the queue (corelink run): deniz, grace"));
     }
