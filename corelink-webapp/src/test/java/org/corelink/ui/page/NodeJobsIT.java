@@ -33,7 +33,7 @@ class NodeJobsIT extends SharedConsole {
     private void openNode(String name) {
         browser.open("cluster.xhtml");
         keyboard.press("/", name);
-        browser.await(name, () -> browser.texts(".nodes [data-cell=node]").equals(List.of(name)));
+        browser.await(name, () -> browser.texts("#part [data-cell=node]").equals(List.of(name)));
         keyboard.press(Keys.ARROW_DOWN);
         keyboard.leave(Keys.ENTER);
         assertThat(text("#node h1")).isEqualTo(name);
