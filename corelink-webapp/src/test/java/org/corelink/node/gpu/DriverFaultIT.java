@@ -23,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsBrowser
 class DriverFaultIT {
     /** Values of a GPU that does not work are not taken for live ones. */
+    private static final String NODE_LINK = ".node-header .node-link";
+
+    private static final String BAD_NODE = ".node-header.bad";
     private static final String OLD = "Showing the last values before the failure";
 
     private static final Path PICTURES = Path.of("target", "screenshots");
@@ -58,8 +61,8 @@ class DriverFaultIT {
     void open() throws Exception {
         browser = new TestBrowser(console.port());
         browser.signIn("", account);
-        browser.await("the link to this node", () -> browser.is("a[href*='machine.xhtml']"));
-        browser.find("a[href*='machine.xhtml']").click();
+        browser.await("the link to this node", () -> browser.is(NODE_LINK));
+        browser.find(NODE_LINK).click();
         browser.await(
                 "its GPUs", () -> card(0).contains("90%") && card(GPUS - 1).contains("93%"));
     }
@@ -117,19 +120,19 @@ class DriverFaultIT {
         browser.open("?view=nodes");
         browser.await("a live connection", () -> browser.is("#connection[data-state=live]"));
         browser.await(
-                "nothing in trouble", () -> !browser.is("tr.bad") && trouble().equals("0"));
+                "nothing in trouble", () -> !browser.is(BAD_NODE) && trouble().equals("0"));
         nvml.show(working().setAll(1, "!15"));
-        browser.await("the mark", () -> browser.is("tr.is-online.bad [data-cell=trouble]"));
+        browser.await("the mark", () -> browser.is(BAD_NODE + ".is-online [data-cell=trouble]"));
         browser.await("the figure", () -> trouble().equals("1"));
-        browser.find("table.nodes a[href*='nodes/']").click();
+        browser.find(NODE_LINK).click();
         browser.await("the node", () -> browser.is("#node.in-trouble"));
         browser.open("?view=nodes");
         browser.await("a live connection", () -> browser.is("#connection[data-state=live]"));
-        assertThat(browser.is("tr.bad")).as("as the server renders it").isTrue();
+        assertThat(browser.is(BAD_NODE)).as("as the server renders it").isTrue();
         nvml.show(working());
         browser.await(
                 "nothing in trouble again",
-                () -> !browser.is("tr.bad") && trouble().equals("0"));
+                () -> !browser.is(BAD_NODE) && trouble().equals("0"));
         assertThat(browser.complaints()).isEmpty();
     }
 
