@@ -271,7 +271,8 @@ class BothSourcesTest {
                         GpuMetric.EXPECTED_NVLINKS,
                         GpuMetric.SM_ACTIVITY,
                         GpuMetric.TENSOR_ACTIVITY,
-                        GpuMetric.DRAM_ACTIVITY);
+                        GpuMetric.DRAM_ACTIVITY,
+                        GpuMetric.IDLE_SECONDS);
         assertThat(gpu.inventory().pcie())
                 .isEqualTo(new PcieLinks(
                         new PcieLink(5, 16), new PcieLink(5, 16), new PcieLink(4, 16), new PcieLink(5, 4)));
