@@ -2,6 +2,7 @@ package org.corelink.job.reservation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneRules;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -31,6 +32,13 @@ record TypedPeriod(@Nullable Instant start, PeriodEnd end) {
     /** The end of {@code tomorrow 9-17}. A lower number could be in the morning or in the afternoon. */
     private static final Pattern LATE_HOUR = Pattern.compile("^(?:1[3-9]|2[0-4])$");
 
+    /** {@code 2-4pm}: the start's hour, the end's hour, and am or pm. A start with minutes is on the 24-hour clock. */
+    private static final Pattern SHARED_HALF = Pattern.compile(
+            "(?<![^ ])([1-9]|1[0-2])(?: ?[-–—] ?| to )([1-9]|1[0-2])(?::[0-9]{2})? ?([ap]m)$",
+            Pattern.CASE_INSENSITIVE);
+
+    private static final Pattern DELAY = Pattern.compile("(?:in|dans) (.+)", Pattern.CASE_INSENSITIVE);
+
     private static final Pattern FROM = Pattern.compile("^(?:from|von|ab|de) ", Pattern.CASE_INSENSITIVE);
 
     /** Reservations begin this long from now at most. */
@@ -47,14 +55,14 @@ record TypedPeriod(@Nullable Instant start, PeriodEnd end) {
 
     /** The same for the value of an option. */
     static TypedPeriod read(TypedEnd option, String text, Instant now, ZoneRules zone) {
-        String typed = FROM.matcher(TypedText.syntax(text)).replaceFirst("");
+        String typed = withBothHalves(FROM.matcher(TypedText.syntax(text)).replaceFirst(""), now, zone);
         Matcher between = BETWEEN.matcher(typed);
         // A hyphen also stands between Slurm's days and hours.
         boolean isEndOnly = option == TypedEnd.FOR
                 || ISO.matcher(typed).matches()
                 || TypedDuration.parse(typed).isPresent();
         while (!isEndOnly && between.find()) {
-            Optional<Instant> start = time(typed.substring(0, between.start()), now, now, zone);
+            Optional<Instant> start = start(typed.substring(0, between.start()), now, zone);
             if (start.isEmpty()) {
                 continue;
             }
@@ -77,7 +85,7 @@ record TypedPeriod(@Nullable Instant start, PeriodEnd end) {
 
     /** Reads {@code --from} with {@code --for} or {@code --until}. Of several possible times, the first one counts. */
     static TypedPeriod read(String from, TypedEnd option, String end, Instant now, ZoneRules zone) {
-        Instant start = time(TypedText.syntax(from), now, now, zone)
+        Instant start = start(TypedText.syntax(from), now, zone)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "\"" + from + "\" isn't a time in the future. Use a time such as 20:00 or 'tomorrow 9:00'"));
         boolean hasDate = TypedDuration.parse(end).isEmpty() && TypedTime.hasDate(end, now, zone);
@@ -91,6 +99,28 @@ record TypedPeriod(@Nullable Instant start, PeriodEnd end) {
                 until.orElseGet(
                         () -> option.read(end, start, zone, Limit.RESERVATION).from(start)),
                 now);
+    }
+
+    /** Turns {@code 2-4pm} into {@code 2pm-4pm}, and {@code 9-5pm} into {@code 9am-5pm}. */
+    private static String withBothHalves(String text, Instant now, ZoneRules zone) {
+        Matcher range = SHARED_HALF.matcher(text);
+        if (!range.find()) {
+            return text;
+        }
+        boolean endsAfterNoon = range.group(3).equalsIgnoreCase("pm");
+        boolean changesHalf = Integer.parseInt(range.group(1)) % 12 > Integer.parseInt(range.group(2)) % 12;
+        String start = text.substring(0, range.end(1)) + (endsAfterNoon == changesHalf ? "am" : "pm");
+        // The number can be a day, as in "Jan 5 to 6pm".
+        return time(start, now, now, zone).isPresent() ? start + text.substring(range.end(1)) : text;
+    }
+
+    /** A time, or a delay such as {@code in 2 h}. */
+    private static Optional<Instant> start(String text, Instant now, ZoneRules zone) {
+        Matcher delay = DELAY.matcher(text);
+        Optional<Duration> length = delay.matches() ? TypedDuration.parse(delay.group(1)) : Optional.empty();
+        return time(text, now, now, zone)
+                .or(() -> length.map(each -> now.plus(each).truncatedTo(ChronoUnit.MINUTES))
+                        .filter(now::isBefore));
     }
 
     /** The first time after {@code after}. A number such as a year is no time. */

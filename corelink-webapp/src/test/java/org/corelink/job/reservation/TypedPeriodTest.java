@@ -37,6 +37,16 @@ class TypedPeriodTest {
         tonight 20:00 for 12 h        | 2026-12-21T20:00 | 2026-12-22T08:00
         24.12. 9:00 - 24.12. 17:00    | 2026-12-24T09:00 | 2026-12-24T17:00
         tomorrow 9-17                 | 2026-12-22T09:00 | 2026-12-22T17:00
+        tomorrow 2-4pm                | 2026-12-22T14:00 | 2026-12-22T16:00
+        3 to 4:30 PM                  | 2026-12-21T15:00 | 2026-12-21T16:30
+        3-4pm                         | 2026-12-21T15:00 | 2026-12-21T16:00
+        tomorrow 9-5pm                | 2026-12-22T09:00 | 2026-12-22T17:00
+        tomorrow 12-2pm               | 2026-12-22T12:00 | 2026-12-22T14:00
+        tomorrow 11-12pm              | 2026-12-22T11:00 | 2026-12-22T12:00
+        10-6am                        | 2026-12-21T22:00 | 2026-12-22T06:00
+        tomorrow 2:00-4pm             | 2026-12-22T02:00 | 2026-12-22T16:00
+        in 1h for 2h                  | 2026-12-21T15:00 | 2026-12-21T17:00
+        in 30 min until 18:00         | 2026-12-21T14:30 | 2026-12-21T18:00
         tomorrow 9:00-17:00           | 2026-12-22T09:00 | 2026-12-22T17:00
         """)
     void startAndEndAreRead(String text, String start, String end) {
@@ -52,12 +62,19 @@ class TypedPeriodTest {
         2026-12-24T18:00+01:00        | 2026-12-24T18:00
         2026-12-24T18:00-05:00        | 2026-12-25T00:00
         2 h                           | 2026-12-21T16:00
+        in 2 h                        | 2026-12-21T16:00
         overnight                     | 2026-12-22T08:00
         """)
     void endAloneBeginsNow(String text, String end) {
         TypedPeriod period = TypedPeriod.read(text, NOW, ZONE);
         assertThat(period.start()).isNull();
         assertThat(local(period.end().from(NOW))).isEqualTo(end);
+    }
+
+    @Test
+    void dayOfAMonthIsNoHour() {
+        TypedPeriod period = TypedPeriod.read("Jan 5 to 6pm", Instant.parse("2027-01-02T13:00:00Z"), ZONE);
+        assertThat(local(Objects.requireNonNull(period.start()))).isEqualTo("2027-01-05T18:00");
     }
 
     @Test
