@@ -132,7 +132,7 @@ final class GpuCells {
 
     /** Who uses the GPU: {@code "anna, ben"}, {@code "free"}, or why it is not. A flag names who else has reserved it. */
     static Cell users(Row row) {
-        List<String> names = row.isStarting() ? jobOwners(row) : row.users();
+        List<String> names = row.isStarting() ? row.jobOwners() : row.users();
         Cell users = row.isStarting() ? Cell.of(String.join(", ", names)).withHint("starting") : processUsers(row);
         List<Reservation> known = row.reservations().stream()
                 .filter(each -> !each.isUnidentified())
@@ -148,14 +148,6 @@ final class GpuCells {
         String flag = others.isEmpty() ? "" : FLAG + " " + others;
         String text = names.isEmpty() ? flag : (users.text() + " " + flag).strip();
         return Cell.of(text).withHint("reserved for " + reserved(row).text());
-    }
-
-    private static List<String> jobOwners(Row row) {
-        return row.reservations().stream()
-                .filter(Reservation::job)
-                .map(Reservation::user)
-                .distinct()
-                .toList();
     }
 
     /** For whom the GPU is reserved: {@code "anna until 18:00, unused since 14:10"}. The hint has the purpose. */

@@ -180,13 +180,18 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** Whether {@code corelink run} holds the GPU for a job that has no process on it yet. Somebody may have reserved it too. */
     public boolean isStarting() {
-        return isKept()
-                && reservations().stream()
-                        .filter(Reservation::job)
-                        .map(Reservation::scheduler)
-                        .distinct()
-                        .toList()
-                        .equals(List.of(Reservation.Scheduler.CORELINK));
+        List<Reservation> jobs = reservations().stream().filter(Reservation::job).toList();
+        boolean areFromOwnQueue = jobs.stream().allMatch(job -> job.scheduler() == Reservation.Scheduler.CORELINK);
+        return isKept() && !jobs.isEmpty() && areFromOwnQueue;
+    }
+
+    /** The users of the jobs that a scheduler has given this GPU to. */
+    public List<String> jobOwners() {
+        return reservations().stream()
+                .filter(each -> each.job() && !each.isUnidentified())
+                .map(Reservation::user)
+                .distinct()
+                .toList();
     }
 
     /** The programs that compute on the GPU, as scripts get them. */

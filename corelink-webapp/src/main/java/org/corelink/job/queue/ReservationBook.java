@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuProcess;
@@ -204,15 +203,17 @@ public final class ReservationBook {
 
     /** Slurm's jobs and pods replace reservations of the same GPUs. Under a job of {@code corelink run}, one stays listed, after that job. */
     private static Reservations withJobs(List<Reservation> reservations, List<Reservation> allocated) {
-        Map<Boolean, List<Integer>> gpusByOwnQueue = allocated.stream()
-                .collect(Collectors.partitioningBy(
-                        job -> job.scheduler() == Reservation.Scheduler.CORELINK,
-                        Collectors.flatMapping(job -> job.gpus().stream(), Collectors.toList())));
+        List<Integer> gpusOfOwnJobs = new ArrayList<>();
+        List<Integer> gpusOfOtherJobs = new ArrayList<>();
+        for (Reservation job : allocated) {
+            boolean isOwn = job.scheduler() == Reservation.Scheduler.CORELINK;
+            (isOwn ? gpusOfOwnJobs : gpusOfOtherJobs).addAll(job.gpus());
+        }
         List<Reservation> all = new ArrayList<>();
         List<Reservation> underJobs = new ArrayList<>();
         reservations.stream()
-                .flatMap(each -> each.without(gpusByOwnQueue.get(false)).stream())
-                .forEach(each -> (each.hasAny(gpusByOwnQueue.get(true)) ? underJobs : all).add(each));
+                .flatMap(each -> each.without(gpusOfOtherJobs).stream())
+                .forEach(each -> (each.hasAny(gpusOfOwnJobs) ? underJobs : all).add(each));
         all.addAll(allocated);
         all.addAll(underJobs);
         return new Reservations(all);

@@ -2,10 +2,10 @@ package org.corelink.job.reservation;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.corelink.cluster.GpuTimes;
 import org.corelink.cluster.NodeView;
@@ -65,17 +65,24 @@ record GpuPicker(Booking booking, Query query, Instant now, SearchContext contex
 
     /** The nodes with enough GPUs. Those whose GPUs will be free come first, then this one, healthy ones, and those with the fewest to spare. */
     List<NodeView> candidates(List<NodeView> nodes, int count) {
-        Function<NodeView, Outlook> worst =
-                node -> outlook(node, available(node).get(count - 1));
-        return nodes.stream()
-                .filter(node -> available(node).size() >= count)
-                .sorted(Comparator.comparing((NodeView node) -> worst.apply(node) == Outlook.IN_USE)
-                        .thenComparing(node -> !node.self())
-                        .thenComparing(worst)
-                        .thenComparingInt(NodeView::severity)
-                        .thenComparingInt(node -> available(node).size()))
+        List<Candidate> candidates = new ArrayList<>();
+        for (NodeView node : nodes) {
+            List<Gpu> available = available(node);
+            if (available.size() >= count) {
+                candidates.add(new Candidate(node, outlook(node, available.get(count - 1)), available.size()));
+            }
+        }
+        return candidates.stream()
+                .sorted(Comparator.comparing((Candidate each) -> each.worst == Outlook.IN_USE)
+                        .thenComparing(each -> !each.node.self())
+                        .thenComparing(Candidate::worst)
+                        .thenComparingInt(each -> each.node.severity())
+                        .thenComparingInt(Candidate::availableGpus))
+                .map(Candidate::node)
                 .toList();
     }
+
+    private record Candidate(NodeView node, Outlook worst, int availableGpus) {}
 
     /** Future reservations on this GPU that overlap the period, including the user's own. */
     Stream<Plan> conflicts(NodeView node, Gpu gpu) {

@@ -123,7 +123,7 @@ public record ReservationMessages(
         String users = Row.of(node)
                 .filter(row ->
                         row.gpu() != null && request.gpus().contains(row.gpu().index()))
-                .flatMap(row -> Stream.concat(row.users().stream(), jobOwners(row)))
+                .flatMap(row -> Stream.concat(row.users().stream(), row.jobOwners().stream()))
                 .filter(user -> !user.equals(request.user()))
                 .distinct()
                 .sorted()
@@ -133,12 +133,6 @@ public record ReservationMessages(
         }
         return " Still in use by " + users + "."
                 + (booking.start() == null ? "" : " A job that is running when the reservation starts won't be ended.");
-    }
-
-    private static Stream<String> jobOwners(Row row) {
-        return row.reservations().stream()
-                .filter(each -> each.job() && !each.isUnidentified())
-                .map(Reservation::user);
     }
 
     private String unknownGpu() {

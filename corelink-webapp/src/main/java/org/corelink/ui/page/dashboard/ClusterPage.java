@@ -82,7 +82,10 @@ public class ClusterPage {
 
     /** Classes of the style sheet, by which smaller clusters get less above the table. */
     public String getSizeClass() {
-        return (isSmall ? "small" : "") + (isSmall && view.isSingle() ? " single" : "");
+        if (!isSmall) {
+            return "";
+        }
+        return view.isSingle() ? "small single" : "small";
     }
 
     /** Whether the list of nodes has a row for each GPU. */

@@ -119,8 +119,17 @@ public final class NodeTable {
                 lines.stream().anyMatch(line -> line.cells().get("node").text().length() > LONG_NAME);
         boolean hasAlerts = lines.stream()
                 .anyMatch(line -> !line.cells().get("trouble").text().isEmpty());
-        return "nodes" + (hasLongNames ? " long-names" : "") + (hasAlerts ? "" : " no-alerts")
-                + (isOffering() ? " offering" : "");
+        StringBuilder classes = new StringBuilder("nodes");
+        if (hasLongNames) {
+            classes.append(" long-names");
+        }
+        if (!hasAlerts) {
+            classes.append(" no-alerts");
+        }
+        if (isOffering()) {
+            classes.append(" offering");
+        }
+        return classes.toString();
     }
 
     public boolean isGrouped() {
