@@ -217,7 +217,7 @@ class ScannersIT {
 
     /** The page of the one node that there is. */
     private static String node() throws IOException {
-        Matcher link = Pattern.compile("machine\\.xhtml\\?id=\\w+").matcher(ask(viewer, ""));
+        Matcher link = Pattern.compile("(?<=href=\")nodes/[\\w.-]+").matcher(ask(viewer, ""));
         assertThat(link.find()).isTrue();
         return link.group();
     }
