@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.QueueHost.ANNA;
 import static org.corelink.host.QueueHost.BEN;
 import static org.corelink.testing.Eventually.eventually;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,6 +109,7 @@ class JobEndingIT extends SharedQueueHost {
 
     @Test
     void killLeavesLaterCommandsOfAnInteractiveShellAloneAndSaysHowToCloseIt() throws Exception {
+        assumeFalse(node.as(ANNA, "echo $BASH_VERSION").startsWith("4."), "at its prompt, Bash 4 exits on SIGTERM");
         String tmux = "tmux -S socket ";
         node.as(ANNA, "SHELL=/bin/bash " + tmux + "new -d 'corelink run --name typed bash'");
         eventually(() -> assertThat(node.as("0", "corelink jobs typed")).contains("1 running"));
