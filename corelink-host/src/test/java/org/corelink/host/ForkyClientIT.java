@@ -26,6 +26,9 @@ class ForkyClientIT extends OtherTools {
     class EndingTable extends EndingTableIT {}
 
     @Nested
+    class Sweeps extends SweepCommandsIT {}
+
+    @Nested
     class Results extends JobResultsIT {}
 
     @Nested

@@ -25,6 +25,9 @@ class OldBashClientIT extends OtherTools {
     class EndingTable extends EndingTableIT {}
 
     @Nested
+    class Sweeps extends SweepCommandsIT {}
+
+    @Nested
     class Results extends JobResultsIT {}
 
     @Nested

@@ -180,7 +180,8 @@ public record Row(NodeView node, @Nullable Gpu gpu) {
 
     /** Whether {@code corelink run} holds the GPU for a job that has no process on it yet. Somebody may have reserved it too. */
     public boolean isStarting() {
-        List<Reservation> jobs = reservations().stream().filter(Reservation::job).toList();
+        List<Reservation> jobs =
+                reservations().stream().filter(Reservation::job).toList();
         boolean areFromOwnQueue = jobs.stream().allMatch(job -> job.scheduler() == Reservation.Scheduler.CORELINK);
         return isKept() && !jobs.isEmpty() && areFromOwnQueue;
     }

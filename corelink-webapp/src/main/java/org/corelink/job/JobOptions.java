@@ -1,20 +1,25 @@
 package org.corelink.job;
 
 import java.time.Duration;
-import org.corelink.shared.text.TypedDuration;
+import org.corelink.shared.text.TypedEnd;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code --time} and {@code --share} have asked for.
+ * What {@code --time}, {@code --share} and {@code --first} have asked for.
  *
  * @param timeLimit null for none
  * @param share how many such jobs of its user can have one GPU
+ * @param first when it was put ahead of its user's other jobs, in milliseconds since 1970; 0 if it wasn't. The latest goes first
  */
-public record JobOptions(@Nullable Duration timeLimit, int share) {
+public record JobOptions(@Nullable Duration timeLimit, int share, long first) {
     public static final JobOptions NONE = new JobOptions(null, 1);
 
     static final int MAX_SHARE = 32;
     static final Duration MAX_TIME = Duration.ofDays(365);
+
+    public JobOptions(@Nullable Duration timeLimit, int share) {
+        this(timeLimit, share, 0);
+    }
 
     /** Empty texts are the defaults. Throws an {@link IllegalArgumentException} with a message for the user. */
     public static JobOptions parse(String time, String share) {
@@ -24,17 +29,22 @@ public record JobOptions(@Nullable Duration timeLimit, int share) {
         }
         return of(
                 time.matches("(?i)|none|unlimited|infinite") ? null : parseTime(time.strip()),
-                share.isEmpty() ? 1 : Integer.parseInt(share));
+                share.isEmpty() ? 1 : Integer.parseInt(share),
+                0);
     }
 
-    static JobOptions of(@Nullable Duration timeLimit, int share) {
-        return timeLimit == null && share == 1 ? NONE : new JobOptions(timeLimit, share);
+    static JobOptions of(@Nullable Duration timeLimit, int share, long first) {
+        return timeLimit == null && share == 1 && first == 0 ? NONE : new JobOptions(timeLimit, share, first);
+    }
+
+    public JobOptions withFirst(long time) {
+        return of(timeLimit, share, time);
     }
 
     private static Duration parseTime(String text) {
         Duration time = text.matches("0|[0-9]{1,12}s")
                 ? Duration.ofSeconds(Long.parseLong(text.replace("s", "")))
-                : TypedDuration.parse(text)
+                : TypedEnd.duration(text)
                         .orElseThrow(() -> new IllegalArgumentException((text.matches("[0-9][0-9:-]{0,20}")
                                         ? "--time " + text + " can be read in several ways. Add units"
                                         : "--time needs a duration")

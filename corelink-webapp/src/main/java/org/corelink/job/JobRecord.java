@@ -103,6 +103,7 @@ public record JobRecord(
      * @param note what its owner should know, such as why it couldn't start
      * @param logEnd the last lines of a failed job's log, up to its error
      * @param omittedVariables the names of this node's login variables that a job from another node didn't get, separated by spaces
+     * @param settings its values of the parameters that differ in its sweep, such as {@code lr=1e-4 seed=2}
      */
     public record JobCommand(
             String line,
@@ -111,7 +112,8 @@ public record JobRecord(
             String file,
             String note,
             String logEnd,
-            String omittedVariables) {
+            String omittedVariables,
+            String settings) {
         public static final int MAX_PATH_LENGTH = 1_000;
         private static final int MAX_LENGTH = 400;
         private static final Pattern WORD = Pattern.compile("(?:'[^']*+'?|\\\\.|[^ '])++");
@@ -123,10 +125,11 @@ public record JobRecord(
             file = printable(file, MAX_PATH_LENGTH);
             note = PrintableText.clean(note, MAX_PATH_LENGTH);
             omittedVariables = shorten(omittedVariables, MAX_PATH_LENGTH).intern();
+            settings = shorten(settings, MAX_LENGTH);
         }
 
         public JobCommand(String line, String directory, String log, String file, String note, String logEnd) {
-            this(line, directory, log, file, note, logEnd, "");
+            this(line, directory, log, file, note, logEnd, "", "");
         }
 
         public JobCommand(String line, String directory, String log) {
@@ -143,21 +146,29 @@ public record JobRecord(
             return PrintableText.isPrintable(text, maxLength) ? text : PrintableText.clean(text, maxLength);
         }
 
+        public boolean isCut() {
+            return line.endsWith("…");
+        }
+
         /** The words of its line, with their quotes. */
         public List<String> words() {
             return WORD.matcher(line).results().map(MatchResult::group).toList();
         }
 
         public JobCommand withFile(String other) {
-            return new JobCommand(line, directory, log, other, note, logEnd, omittedVariables);
+            return new JobCommand(line, directory, log, other, note, logEnd, omittedVariables, settings);
         }
 
         public JobCommand withNote(String other) {
-            return new JobCommand(line, directory, log, file, other, logEnd, omittedVariables);
+            return new JobCommand(line, directory, log, file, other, logEnd, omittedVariables, settings);
+        }
+
+        public JobCommand withSettings(String other) {
+            return new JobCommand(line, directory, log, file, note, logEnd, omittedVariables, other);
         }
 
         public JobCommand withLogEnd(String text) {
-            return new JobCommand(line, directory, log, file, note, text, omittedVariables);
+            return new JobCommand(line, directory, log, file, note, text, omittedVariables, settings);
         }
     }
 
@@ -192,6 +203,10 @@ public record JobRecord(
 
     public JobRecord with(JobLabels other) {
         return new JobRecord(number, other, submitted, start, gpus, processes, result, summary, command, findings);
+    }
+
+    public JobRecord with(JobCommand other) {
+        return new JobRecord(number, labels, submitted, start, gpus, processes, result, summary, other, findings);
     }
 
     /** The GPUs that it has or had, without those that it took without being given them. */

@@ -46,6 +46,11 @@ public final class JobRecordJson {
                 .number(
                         "share",
                         labels.options().isShared() ? (Integer) labels.options().share() : null)
+                .number(
+                        "first",
+                        labels.options().first() == 0
+                                ? null
+                                : (Long) labels.options().first())
                 .number("submitted", millis(job.submitted()))
                 .number("start", millis(job.start()))
                 .objects("gpus", job.gpus(), JobRecordJson::write);
@@ -79,7 +84,8 @@ public final class JobRecordJson {
                     .text("file", command.file())
                     .text("note", command.note())
                     .text("logEnd", command.logEnd())
-                    .text("omittedVariables", command.omittedVariables());
+                    .text("omittedVariables", command.omittedVariables())
+                    .text("settings", command.settings());
         }
     }
 
@@ -219,7 +225,8 @@ public final class JobRecordJson {
                         json.number("timeLimit")
                                 .map(seconds -> Duration.ofSeconds(within(seconds, 1, JobOptions.MAX_TIME.toSeconds())))
                                 .orElse(null),
-                        (int) within(json.number("share").orElse(1L), 1, MAX_GPU)));
+                        (int) within(json.number("share").orElse(1L), 1, MAX_GPU),
+                        within(json.number("first").orElse(0L), 0, MAX_MILLIS)));
         return new JobRecord(
                 within(json.requiredNumber("number"), 0, Long.MAX_VALUE),
                 labels,
@@ -239,7 +246,8 @@ public final class JobRecordJson {
                                 json.text("file").orElse(""),
                                 json.text("note").orElse(""),
                                 json.text("logEnd").orElse(""),
-                                json.text("omittedVariables").orElse("")))
+                                json.text("omittedVariables").orElse(""),
+                                json.text("settings").orElse("")))
                         .orElse(null),
                 findings(json.object("findings")));
     }

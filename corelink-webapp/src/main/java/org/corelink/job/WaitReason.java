@@ -50,6 +50,15 @@ public record WaitReason(Kind kind, String user, @Nullable Instant until, long k
         return "The free GPUs are being kept for " + shortId + ".";
     }
 
+    /** For the job's owner; empty if the count is 0. */
+    public static String describeOwnAhead(long count, String shortId) {
+        if (count == 0) {
+            return "";
+        }
+        return count + " of your own jobs " + (count == 1 ? "is" : "are")
+                + " ahead of it. To let it go first: corelink edit " + shortId + " --first";
+    }
+
     /** Only for those who may see other users. */
     public String describe() {
         return kind.text.formatted(user);

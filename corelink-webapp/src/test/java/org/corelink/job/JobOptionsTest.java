@@ -15,6 +15,10 @@ class JobOptionsTest {
         "90 min, 5400",
         "01:30:00, 5400",
         "1-00:00:00, 86400",
+        "1-12, 129600",
+        "2-0, 172800",
+        "1-12:30, 131400",
+        "for 2h, 7200",
         "2592000s, 2592000",
         "none,",
         "UNLIMITED,"
@@ -27,7 +31,6 @@ class JobOptionsTest {
     @CsvSource({
         "1:30, '', several ways",
         "90, '', several ways",
-        "1-12, '', several ways",
         "0s, '', between",
         "400d, '', between",
         "-1h, '', needs a duration",

@@ -2,10 +2,13 @@ package org.corelink.host.cli;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.corelink.job.reservation.ReservationSyntax;
 
 /** Names CoreLink's way for what people type from Slurm, Docker and pueue. What means the same just works: see {@code bin/corelink} and {@code lib/run}. */
 final class Habits {
     private static final Pattern JOB_ID = Pattern.compile("(?:[\\w.-]++/)?[0-9]++");
+
+    private static final String FIRST = "To put a job ahead of your other ones, use 'corelink edit ID --first'.";
 
     private Habits() {}
 
@@ -17,8 +20,12 @@ final class Habits {
                     case "ps", "job", "who", "users", "processes" -> "To see who's running what, run 'corelink jobs'.";
                     case "queue", "squeue" ->
                         "To queue for GPUs, use 'corelink run'. To see the queue, run 'corelink jobs'.";
-                    case "watch", "stats", "monitor", "htop", "nvtop", "nvitop" ->
-                        "For a live view, run 'corelink top'.";
+                    case "watch" ->
+                        "For a live view, run 'corelink top'. To follow a job's output, use 'corelink logs -f ID'.";
+                    case "switch", "promote", "prioritize" -> FIRST;
+                    case "parallel" ->
+                        "Each GPU takes one job. To put several on one, use 'corelink run -d --share 4'.";
+                    case "stats", "monitor", "htop", "nvtop", "nvitop" -> "For a live view, run 'corelink top'.";
                     case "exec", "enqueue", "submit", "srun", "sbatch" ->
                         "To run a command on free GPUs, use 'corelink run'. With -d, it's queued in the background.";
                     case "alloc", "salloc", "book", "lock" -> "To reserve GPUs, use 'corelink reserve'.";
@@ -43,8 +50,7 @@ final class Habits {
                         "For a job's details, run 'corelink jobs' with its ID.";
                     case "history", "sacct" -> "To list finished jobs too, run 'corelink jobs --all'.";
                     case "retry", "requeue", "resubmit" -> "To submit a job again, use 'corelink rerun'.";
-                    case "pause", "hold", "stash", "resume", "suspend" ->
-                        "Jobs can't be paused. To submit a cancelled job again, use 'corelink rerun'.";
+                    case "pause", "hold", "stash", "resume", "suspend" -> ReservationSyntax.NO_PAUSE;
                     case "clean", "prune", "reset" ->
                         "Finished jobs leave the list by themselves. To see yours, run 'corelink jobs mine'.";
                     case "user", "admin", "grant", "sacctmgr" -> "To see or assign roles, use 'corelink role'.";
@@ -64,6 +70,7 @@ final class Habits {
                         case START, RESTART ->
                             "Queued jobs start by themselves. To submit that job again, run: corelink rerun " + word;
                         case STATUS, CHECK -> "To see that job, run: corelink jobs " + word;
+                        case TOP -> "To put that job ahead of your other ones, run: corelink edit " + word + " --first";
                         case LOGS_FOLLOW -> "To follow that job's log, run: corelink logs -f " + word;
                         default -> null;
                     });
@@ -97,9 +104,10 @@ final class Habits {
                         "Leave it out. The command follows the options, and has your terminal unless you add -d.";
                     case "-D", "--chdir", "--workdir", "--working-directory" ->
                         "The job runs in your current directory, so use cd first.";
-                    case "-a", "--array", "--after", "--dependency" ->
-                        "For several jobs, call 'corelink run -d' in a loop. To start after another job, use 'corelink"
-                                + " wait' first.";
+                    case "-a", "--array" -> "For several jobs, use -d --param i=1..8, and write {i} in the command.";
+                    case "--after", "--dependency" -> "To start after another job, use 'corelink wait' first.";
+                    case "--nice", "--priority" ->
+                        "Jobs have no priorities. To go ahead of your own queued jobs, use --first.";
                     case "--shared" -> "To put several jobs on one GPU, use -d --share 4.";
                     case "-l", "--label" -> "To name the job, use --name.";
                     default -> null;
@@ -112,6 +120,8 @@ final class Habits {
                     case "--me", "--user", "-a", "--all" -> "To choose a user's jobs, write mine or user:NAME.";
                     case "-t", "--state", "--states", "--filter", "--all-failed" ->
                         "To choose jobs by state, write a word such as running, queued or failed.";
+                    case "--failed", "--queued", "--running", "--pending" ->
+                        "To choose jobs by state, write " + option.substring(2) + " without dashes.";
                     case "-j", "--job", "--jobs" -> "Write job IDs without an option, such as 17 or ws2/17.";
                     case "-n", "--name" -> "To choose jobs by name, write name=NAME.";
                     case "-w", "--nodelist", "--node" -> "To choose a node's jobs, write node:NAME.";

@@ -7,7 +7,7 @@ import org.corelink.job.command.JobSyntax;
 import org.corelink.ui.terminal.CommandSyntax;
 import org.corelink.ui.terminal.LocalReply;
 
-/** {@code corelink logs}, {@code wait}, {@code kill} and {@code rerun}. {@code lib/local} runs them, and only comes here for help or if the server can't. */
+/** {@code corelink logs}, {@code wait}, {@code kill}, {@code rerun} and {@code edit}. {@code lib/local} runs them, and only comes here for help or if the server can't. */
 final class JobControlCommand extends ClusterCommand {
     private final CommandSyntax syntax;
 

@@ -44,6 +44,7 @@ enum Subcommand {
     WAIT(JobSyntax.WAIT, Group.GPUS, () -> new JobControlCommand(JobSyntax.WAIT)),
     KILL(JobSyntax.KILL, Group.GPUS, () -> new JobControlCommand(JobSyntax.KILL)),
     RERUN(JobSyntax.RERUN, Group.GPUS, () -> new JobControlCommand(JobSyntax.RERUN)),
+    EDIT(JobSyntax.EDIT, Group.GPUS, () -> new JobControlCommand(JobSyntax.EDIT)),
     RESERVE(ReservationSyntax.RESERVE, Group.GPUS),
     RELEASE(ReservationSyntax.RELEASE, Group.GPUS),
 

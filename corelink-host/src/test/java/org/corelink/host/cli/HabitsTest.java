@@ -19,6 +19,8 @@ class HabitsTest {
         "retry, corelink rerun",
         "add, run -d",
         "install, corelink setup",
+        "watch, corelink logs -f ID",
+        "switch, edit ID --first",
         "setpu, corelink setup"
     })
     void commandsOfOtherToolsNameOurs(String typed, String hint) {
@@ -32,6 +34,10 @@ class HabitsTest {
         "RESTART, ws2/1, corelink rerun ws2/1",
         "STATUS, 1, corelink jobs 1",
         "RUN, --timeout=2:00:00, --time 2h",
+        "RUN, --nice, --first",
+        "RUN, --array, --param",
+        "RERUN, --failed, write failed without dashes",
+        "TOP, 17, corelink edit 17 --first",
         "RUN, -e, NAME=value",
         "JOBS, --me, mine"
     })

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three encrypted hosts with sshd and a shared home directory. Nothing resolves their names, as on many LANs. */
 @RealPrograms({"smtp", "shells"})
+@Prerequisites("7349f959")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OvernightSweepIT {
     private static final int JOBS = 60;
@@ -182,9 +184,9 @@ class OvernightSweepIT {
         return ws1.run("cat /home/anna/sweep/starts").lines().toList();
     }
 
-    /** Runs last, because a summary waits two minutes for more jobs. The tests in between use other accounts. */
+    /** Runs late, because a summary waits two minutes for more jobs. The tests in between use other accounts. */
     @Test
-    @Order(Integer.MAX_VALUE)
+    @Order(Integer.MAX_VALUE - 1)
     void sweepSendsItsFirstFailureAndOneSummaryForEachNode() throws IOException {
         long nodes = field(jobs(ws1, "user:anna failed"), "shortId").stream()
                 .map(id -> id.substring(0, 3))
@@ -202,6 +204,74 @@ class OvernightSweepIT {
                     .hasSizeLessThanOrEqualTo(2);
         }
         assertThat(emails("anna")).hasSizeLessThanOrEqualTo(6);
+    }
+
+    /** Runs last, because ws2 keeps its earlier release. */
+    @Test
+    @Order(Integer.MAX_VALUE)
+    void gridOutlastsACrashAndIsOneTableAcrossReleases(@TempDir Path directory) throws Exception {
+        ws1.tryAs("ben", "corelink kill --yes --force mine");
+        Lab.providePackages(List.of(ws2), "7349f959", "0.03.2", directory);
+        Lab.install(ws2, "former");
+        ws2.restartCoreLink();
+        ws3.run("corelink drain");
+        await(() -> assertThat(ws1.rows("free", "node"))
+                .hasSize(2 * StandInGpus.COUNT)
+                .contains("ws2"));
+        ws1.runAs("ben", "mkdir grid");
+        ws1.write("/home/ben/grid/train.sh", "echo $1 >>starts; until [ -e go ]; do sleep 0.5; done; echo result $1\n");
+
+        List<String> ids = submitThroughACrash(20, "--node any --param a=1..20 --param b=0..9 sh train.sh {a}.{b}");
+        assertThat(ids).hasSize(200).anyMatch(id -> id.startsWith("ws1/")).anyMatch(id -> id.startsWith("ws2/"));
+        List<String> local = submitThroughACrash(1, "--param n=1..1000 sh train.sh local-{n}");
+        assertThat(ws1.runAs("ben", "corelink jobs -q 2>/dev/null sweep:" + local.getFirst())
+                        .lines())
+                .hasSize(1_000)
+                .containsExactlyInAnyOrderElementsOf(local);
+        ws1.runAs("ben", "corelink kill --yes sweep:" + local.getFirst());
+
+        String colleagues = ws1.runAs("admin", "corelink run -d true");
+        String urgent = ws1.runAs("ben", "cd grid; corelink run -d --first sh train.sh urgent");
+        assertThat(field(jobs(ws1, colleagues + " " + urgent), "shortId")).containsExactly(colleagues, urgent);
+        assertThat(field(jobs(ws1, urgent), "queuePosition")).containsExactly("2");
+        assertThat(ws1.tryAs("ben", "corelink run -d --first --node ws2 true").output())
+                .contains("doesn't know --first");
+
+        ws1.runAs("ben", "cd grid; touch go; corelink wait " + urgent + " " + String.join(",", ids));
+        assertThat(ws1.runAs("ben", "cat grid/starts").lines()).hasSize(201).doesNotHaveDuplicates();
+        List<String> rows = IntStream.range(0, ids.size())
+                .mapToObj(
+                        i -> "%1$s a=%2$d b=%3$d succeeded result %2$d.%3$d".formatted(ids.get(i), i / 10 + 1, i % 10))
+                .toList();
+        for (RealHost host : List.of(ws1, ws3)) {
+            await(
+                    Duration.ofMinutes(2),
+                    () -> assertThat(host.runAs(
+                                            "ben",
+                                            "corelink logs --all --tail 1 sweep:" + ids.getFirst() + " | tr -s ' '")
+                                    .lines())
+                            .containsExactlyElementsOf(rows));
+        }
+        String onWs1 = ids.stream().filter(id -> id.startsWith("ws1/")).limit(2).collect(Collectors.joining(" "));
+        assertThat(ws3.runAs("ben", "corelink logs -f " + onWs1).lines())
+                .hasSize(2)
+                .allMatch(line -> line.contains("result"));
+        assertThat(ws3.runAs("ben", "corelink jobs -q args:b=7 2>/dev/null").lines())
+                .hasSize(20);
+    }
+
+    /** Kills the server on ws1 once so many IDs are printed. Returns all of them. */
+    private static List<String> submitThroughACrash(int printed, String arguments) throws IOException {
+        ws1.runAs("ben", ": >grid/ids");
+        ws1.spawn(
+                "root",
+                "sh -c 'until [ $(wc -l </home/ben/grid/ids) -ge " + printed + " ]; do sleep 0.05; done;"
+                        + " systemctl kill --kill-whom main --signal KILL corelink'");
+        String restarts = "systemctl show --value --property NRestarts corelink";
+        int before = Integer.parseInt(ws1.run(restarts));
+        ws1.runAs("ben", "cd grid; corelink run -d " + arguments + " >ids");
+        assertThat(Integer.parseInt(ws1.run(restarts))).isEqualTo(before + 1);
+        return ws1.runAs("ben", "cat grid/ids").lines().toList();
     }
 
     @ParameterizedTest

@@ -16,6 +16,7 @@ import org.corelink.feature.alert.AlertList;
 import org.corelink.feature.event.CardRecords;
 import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.command.EditAction;
 import org.corelink.job.command.JobLookup;
 import org.corelink.job.command.JobSyntax;
 import org.corelink.job.command.JobsAction;
@@ -86,27 +87,32 @@ public final class TerminalFeature implements Feature {
                         (request, arguments) -> nodes(request, NodesOptions.of(arguments, true))),
                 LocalCommand.forViewers(
                         TerminalSyntax.JOBS,
-                        (request, arguments) -> new JobsAction(
-                                        jobs(request, arguments), arguments, request.terminal(), sources.output())
-                                .run()),
+                        withJobs(
+                                TerminalSyntax.JOBS,
+                                (jobs, arguments, terminal) ->
+                                        new JobsAction(jobs, arguments, terminal, sources.output()).run())),
                 LocalCommand.forAnyone(
                         JobSyntax.LOGS,
-                        (request, arguments) -> new LogsAction(
-                                        jobs(request, arguments), arguments, sources.killer()::runProcesses)
-                                .run()),
+                        withJobs(
+                                JobSyntax.LOGS,
+                                (jobs, arguments, _) ->
+                                        new LogsAction(jobs, arguments, sources.killer()::runProcesses).run())),
+                LocalCommand.forAnyone(
+                        JobSyntax.EDIT,
+                        withJobs(
+                                JobSyntax.EDIT,
+                                (jobs, arguments, _) ->
+                                        new EditAction(jobs, arguments, sources.killer()::runProcesses).run())),
                 searching(
                         JobSyntax.WAIT,
-                        (request, arguments) ->
-                                new WaitAction(jobs(request, arguments), arguments, sweeps, request.terminal()).run()),
+                        (jobs, arguments, terminal) -> new WaitAction(jobs, arguments, sweeps, terminal).run()),
                 searching(
                         JobSyntax.KILL,
-                        (request, arguments) -> new KillAction(
-                                        jobs(request, arguments), sources.killer(), arguments, request.terminal())
-                                .run()),
+                        (jobs, arguments, terminal) ->
+                                new KillAction(jobs, sources.killer(), arguments, terminal).run()),
                 searching(
                         JobSyntax.RERUN,
-                        (request, arguments) ->
-                                new RerunAction(jobs(request, arguments), arguments, request.terminal()).run()),
+                        (jobs, arguments, terminal) -> new RerunAction(jobs, arguments, terminal).run()),
                 LocalCommand.forViewers(TerminalSyntax.MODELS, this::models),
                 LocalCommand.forViewers("status", this::status),
                 LocalCommand.forViewers(
@@ -120,8 +126,27 @@ public final class TerminalFeature implements Feature {
                 LocalCommand.forViewers("api", this::api));
     }
 
+    @FunctionalInterface
+    private interface JobHandler {
+        LocalReply run(JobLookup jobs, CommandArguments arguments, ClientTerminal terminal)
+                throws CommandException, InterruptedException;
+    }
+
+    /** First asks the client for its submissions, if they can add to the response. */
+    private LocalCommand.ParsedHandler withJobs(CommandSyntax syntax, JobHandler handler) {
+        return (request, arguments) -> {
+            JobLookup jobs = jobs(request, arguments);
+            boolean isOffered = "".equals(request.submissions());
+            if (isOffered && JobSyntax.needsArguments(syntax, arguments, request.terminal()) && jobs.lacksCommands()) {
+                return LocalReply.NEEDS_SUBMISSIONS;
+            }
+            return handler.run(jobs.withSubmissions(request.submissions()), arguments, request.terminal());
+        };
+    }
+
     /** A command that replies with steps. With a search, it first names the nodes whose jobs it can't find. */
-    private LocalCommand searching(CommandSyntax syntax, LocalCommand.ParsedHandler handler) {
+    private LocalCommand searching(CommandSyntax syntax, JobHandler action) {
+        LocalCommand.ParsedHandler handler = withJobs(syntax, action);
         LeftOutNodes leftOut = new LeftOutNodes();
         return LocalCommand.forAnyone(syntax, (request, arguments) -> {
             boolean isSearch = !String.join("", arguments.words()).isBlank() && !JobLookup.areIds(arguments.words());
@@ -132,6 +157,9 @@ public final class TerminalFeature implements Feature {
                     : List.of();
             try {
                 LocalReply reply = handler.run(request, arguments);
+                if (reply.equals(LocalReply.NEEDS_SUBMISSIONS)) {
+                    return reply;
+                }
                 ClientSteps warnings = new ClientSteps();
                 leftOut.unheard(request.caller().user(), notes, Instant.now()).forEach(warnings::warn);
                 return warnings.before(reply);

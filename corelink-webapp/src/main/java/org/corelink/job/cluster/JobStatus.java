@@ -2,6 +2,7 @@ package org.corelink.job.cluster;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -56,6 +57,21 @@ public record JobStatus(
             int all,
             boolean hasRecovered) {
         public static final Progress NONE = new Progress(null, null, 0, 0, false);
+    }
+
+    /** The same with this command in its first record. */
+    public JobStatus withCommand(JobRecord.JobCommand command) {
+        List<JobPart> parts = new ArrayList<>(job.parts());
+        JobPart first = parts.getFirst();
+        parts.set(
+                0,
+                new JobPart(
+                        first.node(),
+                        first.host(),
+                        first.record().with(command),
+                        first.lastOnline(),
+                        first.isSimulated()));
+        return new JobStatus(new Job(parts, job.gpus()), state, progress, suspects, result, isFinal);
     }
 
     public boolean isStalled() {

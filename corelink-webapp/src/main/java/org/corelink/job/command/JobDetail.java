@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 final class JobDetail {
     private static final int LABEL_WIDTH = 11;
 
+    /** The start of the line with the command. */
+    static final String COMMAND = "Command    ";
+
     private final List<String> lines = new ArrayList<>();
 
     private JobDetail() {}
@@ -103,7 +106,8 @@ final class JobDetail {
         }
         command.ifPresent(known -> {
             detail.add("Note", known.note());
-            detail.add("Command", known.line());
+            detail.add(COMMAND.strip(), known.line());
+            detail.add("Settings", known.settings());
             detail.add("Directory", known.directory());
             if (!known.omittedVariables().isEmpty()) {
                 detail.add("Left out", known.omittedVariables());

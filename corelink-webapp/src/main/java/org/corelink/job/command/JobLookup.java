@@ -42,14 +42,78 @@ import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.CommandSyntax;
+import org.corelink.ui.terminal.LocalRequest;
+import org.jspecify.annotations.Nullable;
 
-/** Finds the jobs that the caller of a local command names. */
+/**
+ * Finds the jobs that the caller of a local command names.
+ *
+ * @param submissions null if the client has none, because it's of an earlier release or doesn't trust this server
+ */
 @Impure
-public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Instant now, SlurmLookup slurm) {
+public record JobLookup(
+        JobTracker tracker,
+        ClusterView view,
+        Caller caller,
+        Instant now,
+        SlurmLookup slurm,
+        @Nullable Submissions submissions) {
     private static final Pattern ID = Pattern.compile("(?:([^/\\s,]++)/)?([0-9]{1,18})");
 
     /** The longer prefix is for a cluster that has a node named slurm. */
     private static final Pattern SLURM_ID = Pattern.compile("(?i)slurm(-job)?/(" + SlurmRow.ID + ")");
+
+    public JobLookup(JobTracker tracker, ClusterView view, Caller caller, Instant now, SlurmLookup slurm) {
+        this(tracker, view, caller, now, slurm, Submissions.NONE);
+    }
+
+    /** The same with what the client has sent as {@link LocalRequest#submissions}. */
+    public JobLookup withSubmissions(@Nullable String text) {
+        return new JobLookup(
+                tracker, view, caller, now, slurm, text == null ? null : new Submissions(text, caller.user()));
+    }
+
+    /** Whether the caller has a job whose arguments only the client can know. */
+    public boolean lacksCommands() {
+        return slurm.isEngine()
+                || !tracker.records(Instant.MIN, part -> Submissions.canComplete(part.record(), caller.user()))
+                        .isEmpty();
+    }
+
+    boolean isClientCurrent() {
+        return submissions != null;
+    }
+
+    static CommandException outdatedClient() {
+        return new CommandException(
+                CommandException.UNAVAILABLE,
+                "This needs the corelink command that the server was installed with, and a server that you or root"
+                        + " run.");
+    }
+
+    private JobList completed(JobList list) {
+        return submissions == null ? list : submissions.complete(list);
+    }
+
+    /** Names the nodes on which the caller has one of these jobs without its arguments. */
+    Optional<String> noteOnMissingArguments(List<JobEntry> entries) {
+        String nodes = entries.stream()
+                .flatMap(entry -> Stream.ofNullable(entry.status()))
+                .map(status -> status.job().parts().getFirst())
+                .filter(part -> Submissions.canComplete(part.record(), caller.user())
+                        && part.record().command() == null
+                        && !part.isSimulated())
+                .map(JobPart::host)
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(", "));
+        if (nodes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("The arguments of some of your jobs on " + nodes
+                + " are left out, because they weren't submitted from this home directory, or before 0.03.3."
+                + " To see them, run this command there.");
+    }
 
     /** Also finds a job that was submitted just now. Slurm's list is at least as new as {@code listed}. */
     public static JobLookup of(
@@ -67,7 +131,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
     JobLookup refreshed() {
         Instant later = Instant.now();
         tracker.refresh(view, new Moment(later, System.nanoTime()));
-        return new JobLookup(tracker, view, caller, later, slurm.withNewRecords());
+        return new JobLookup(tracker, view, caller, later, slurm.withNewRecords(), submissions);
     }
 
     /** Whether there are words, and all are IDs such as {@code 17} and {@code ws2/17}. */
@@ -401,13 +465,13 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
                         && job.result()
                                 .noticed()
                                 .isBefore(now.minus(JobTracker.RECENT).minusSeconds(60)));
-        return JobList.of(tracker, jobs, hasOld ? JobPeriod.ALL : JobPeriod.HOUR, view, now)
+        return completed(JobList.of(tracker, jobs, hasOld ? JobPeriod.ALL : JobPeriod.HOUR, view, now)
                 .with(
                         slurm.unrecorded(ids.stream()
                                 .filter(JobId::isInSlurm)
                                 .map(JobId::slurmJob)
                                 .toList()),
-                        view);
+                        view));
     }
 
     /** The rows of a list by the IDs of their parts. */
@@ -428,7 +492,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
 
     /** The jobs of a period, with those that have ended in it. */
     public JobList list(JobPeriod period) {
-        return JobList.of(tracker, period, view, now).with(slurm, view);
+        return completed(JobList.of(tracker, period, view, now).with(slurm, view));
     }
 
     /** The entries that match a search. A word that is the ID of a job means only that job. */
@@ -467,7 +531,7 @@ public record JobLookup(JobTracker tracker, ClusterView view, Caller caller, Ins
 
     /** See {@link JobArguments}. */
     Map<String, String> arguments(JobList all) {
-        return JobArguments.of(all.entries(), this::isCallers);
+        return JobArguments.of(completed(all).entries(), this::isCallers);
     }
 
     private List<String> shortIds(String word) {

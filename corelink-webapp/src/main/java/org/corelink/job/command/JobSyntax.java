@@ -6,10 +6,12 @@ import static org.corelink.ui.terminal.CommandSyntax.JSON;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.UnlistedNode;
 import org.corelink.job.reservation.ReservationSyntax;
+import org.corelink.ui.table.TerminalSyntax;
 import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.CommandArguments;
@@ -20,6 +22,8 @@ import org.corelink.ui.terminal.CommandSyntax.Option;
 
 /** The commands that act on jobs. */
 public final class JobSyntax {
+    private static final Pattern ARGUMENTS_TERM = Pattern.compile("(?i)\\bargs!?[:=]");
+
     public static final Option FOLLOW =
             new Option(List.of("-f", "--follow"), CommandSyntax.Arity.NONE, "", "Keep printing until the job ends.");
     static final Option TAIL = new Option(
@@ -38,6 +42,15 @@ public final class JobSyntax {
             "Submit them to this node, or with any to the one with the most room (default: their own).");
     static final Option ALL = Option.flag("--all", "Also search jobs that ended more than 24 hours ago.");
 
+    static final Option ALL_LOGS = Option.flag(
+            ALL.name(), "Print the log of every match. With --tail 1, that's a table of their states and last lines.");
+
+    /** For the part of a table that another node has. */
+    static final Option TAGGED = Option.flag("--tagged", "");
+
+    /** Prints no log, and returns when the jobs are over. */
+    static final Option UNTIL_OVER = Option.flag("--until-over", "");
+
     /** Marks IDs that a search has found. Their own node knows best whether they have been rerun. */
     static final Option FOUND = Option.flag("--found", "");
 
@@ -47,14 +60,19 @@ public final class JobSyntax {
             "logs",
             "Print a job's log",
             "Only jobs of corelink run -d have a log. Logs on other nodes are read over SSH. --json prints the log's"
-                    + " path. Without an ID, it lists your jobs, or prints the Docker container's log if there is one.",
+                    + " path. With several jobs, each line starts with its job's ID and the settings that differ, and"
+                    + " --json prints an object for each line. Without an ID, it lists your jobs, or prints the Docker"
+                    + " container's log if there is one.",
             new Operands(
                     "ID|SEARCH",
                     true,
-                    "A job such as 17, ws2/17 or slurm/4711, or a search such as its name. Of several matches, the"
-                            + " last to start is taken."),
-            List.of(FOLLOW, TAIL, JSON, FORWARDED, ClientSteps.SINCE),
-            List.of("corelink logs 17", "corelink logs -f --tail 20 ws2/17"));
+                    "Jobs such as 17, ws2/17 or slurm/4711, or a search such as a name. Without --all, the"
+                            + " last match to start is taken."),
+            List.of(FOLLOW, TAIL, ALL_LOGS, JSON, FORWARDED, TAGGED, UNTIL_OVER, ClientSteps.SINCE),
+            List.of(
+                    "corelink logs 17",
+                    "corelink logs -f --tail 20 ws2/17",
+                    "corelink logs --all --tail 1 sweep:ws2/17"));
 
     public static final CommandSyntax WAIT = new CommandSyntax(
             "wait",
@@ -99,6 +117,7 @@ public final class JobSyntax {
                     ReservationSyntax.SEARCH,
                     ReservationSyntax.TIME,
                     ReservationSyntax.SHARE,
+                    ReservationSyntax.FIRST,
                     RerunChange.ENV,
                     RerunChange.ARGS,
                     ALL,
@@ -113,6 +132,15 @@ public final class JobSyntax {
                     "corelink rerun failed",
                     "corelink rerun cause:oom --args --batch 16",
                     "corelink rerun queued --node any"));
+
+    public static final CommandSyntax EDIT = new CommandSyntax(
+            "edit",
+            "Put your queued jobs first, or change a time limit",
+            "A time limit counts from the job's start, and can also be changed while it runs. Other nodes are reached"
+                    + " over SSH. To change anything else, use corelink rerun.",
+            new Operands("ID", true, "Your jobs, such as 17 and ws2/17."),
+            List.of(ReservationSyntax.FIRST, ReservationSyntax.TIME, JSON, FORWARDED),
+            List.of("corelink edit 17 --first", "corelink edit ws2/17 --time 12h"));
 
     private JobSyntax() {}
 
@@ -142,6 +170,26 @@ public final class JobSyntax {
             steps.print(JobTable.lines(found, String.join(" ", given.words()), differing.get(), terminal))
                     .confirm(verb + (count == 1 ? " this job" : " these " + count + " jobs") + changes + "?");
         }
+    }
+
+    static boolean searchesArguments(CommandArguments given) {
+        return ARGUMENTS_TERM.matcher(String.join(" ", given.words())).find();
+    }
+
+    /** Whether a call can show or search the arguments of jobs on other nodes. One job's details come from its own node. */
+    public static boolean needsArguments(CommandSyntax command, CommandArguments given, ClientTerminal terminal) {
+        if (given.has(FORWARDED) || given.has(UNTIL_OVER)) {
+            return false;
+        }
+        boolean areIds = JobLookup.areIds(given.words());
+        boolean isOneJob = areIds && JobLookup.split(given.words()).size() == 1;
+        if (command.equals(LOGS)) {
+            return given.has(ALL_LOGS) || (areIds && !isOneJob) || searchesArguments(given);
+        }
+        boolean printsTable =
+                command.equals(TerminalSyntax.JOBS) ? !isOneJob : !areIds && !given.has(YES) && !command.equals(WAIT);
+        boolean hasColumn = terminal.columns().isPresent() || given.has(TerminalSyntax.LONG);
+        return searchesArguments(given) || (printsTable && hasColumn && !given.has(JSON));
     }
 
     /** The flags to pass on to another call, followed by the jobs. */

@@ -10,6 +10,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
+import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.GpuPause;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
@@ -84,6 +86,9 @@ public record JobsAction(
         }
         if (found.entries().isEmpty() && options.searchMode() == Mode.SCRIPT && options.form() != Form.JSON) {
             JobLookup.adviceOnResults(search).ifPresent(notes::add);
+        }
+        if (JobSyntax.searchesArguments(arguments)) {
+            jobs.noteOnMissingArguments(all.entries()).ifPresent(notes::add);
         }
         if (ids.isEmpty() && jobs.slurm().isEngine()) {
             jobs.slurm().failure().ifPresent(notes::add);
@@ -195,8 +200,8 @@ public record JobsAction(
     /** Only the job's node knows its command and log. A script gets this node's copy, which needs no SSH. */
     private LocalReply one(JobId id, JobsOptions options) throws CommandException {
         boolean isDetailed = options.form() == Form.TERMINAL || options.form() == Form.LONG;
-        JobList list =
-                jobs.listWith(List.of(id)).filter(entry -> JobLookup.ids(entry).contains(id));
+        JobList all = jobs.listWith(List.of(id));
+        JobList list = all.filter(entry -> JobLookup.ids(entry).contains(id));
         List<String> known = list.entries().stream()
                 .findFirst()
                 .map(entry -> isDetailed
@@ -228,10 +233,16 @@ public record JobsAction(
                         || !isDetailed
                         || terminal.columns().isEmpty()
                         || isOthers)) {
+            String note = isDetailed ? ownJobsAhead(list.entries().getFirst(), all) : "";
+            Optional<JobRecord.JobCommand> cut = jobs.command(list.entries().getFirst())
+                    .filter(command -> command.isCut() && !command.file().isEmpty());
+            if (isDetailed && !isOthers && jobs.isClientCurrent() && cut.isPresent()) {
+                return withWholeCommand(known, cut.get().file(), note);
+            }
             return new LocalReply(
                     0,
                     String.join("\n", known),
-                    options.form() == Form.PIPED ? String.join("\n", options.omissions(list, 0)) : "");
+                    options.form() == Form.PIPED ? String.join("\n", options.omissions(list, 0)) : note);
         }
         return new ClientSteps()
                 .forward(
@@ -243,6 +254,36 @@ public record JobsAction(
                                 List.of(id)))
                 .orPrint(known)
                 .reply();
+    }
+
+    /** A record only has the beginning of a long command, so the client reads it from the job file. */
+    private static LocalReply withWholeCommand(List<String> details, String file, String note) {
+        ClientSteps steps = new ClientSteps();
+        if (!note.isEmpty()) {
+            steps.warn(note);
+        }
+        for (String line : details) {
+            if (line.startsWith(JobDetail.COMMAND)) {
+                steps.printCommand(file, JobDetail.COMMAND, line);
+            } else {
+                steps.print(List.of(line));
+            }
+        }
+        return steps.reply();
+    }
+
+    /** Empty unless it's the caller's job, and waits behind others of theirs. */
+    private String ownJobsAhead(JobEntry job, JobList all) {
+        String user = jobs.caller().user();
+        if (job.queue() == null || !job.isOf(user)) {
+            return "";
+        }
+        int position = job.queue().position();
+        long count = all.entries().stream()
+                .filter(other -> other.isOf(user) && other.places().equals(job.places()))
+                .filter(other -> other.queue() != null && other.queue().position() < position)
+                .count();
+        return WaitReason.describeOwnAhead(count, job.facts().shortId());
     }
 
     private JobRecord.JobCommand withOutput(JobRecord.JobCommand command, JobId id) {

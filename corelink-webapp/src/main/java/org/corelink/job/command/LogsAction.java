@@ -39,16 +39,23 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         if (lines.filter(text -> !text.matches("[0-9]{1,9}")).isPresent()) {
             throw CommandException.usage("--tail needs a number of lines, such as 20.");
         }
+        LogTableAction table = new LogTableAction(jobs, arguments);
+        if (arguments.has(JobSyntax.UNTIL_OVER)) {
+            return table.untilOver(jobs.forwarded(arguments.words()));
+        }
+        if (arguments.has(JobSyntax.TAGGED)) {
+            return table.tagged(jobs.forwarded(arguments.words()));
+        }
         if (!JobLookup.areIds(arguments.words())) {
-            return search();
+            return arguments.has(JobSyntax.ALL_LOGS) ? table.ofSearch() : search();
         }
         Optional<Instant> since = ClientSteps.since(arguments);
         List<JobId> ids = jobs.locate(
                 arguments.has(CommandSyntax.FORWARDED) || since.isPresent()
                         ? JobLookup.read(arguments.words())
                         : jobs.resolve(arguments.words()));
-        if (ids.size() > 1) {
-            throw CommandException.usage("logs takes one job at a time.");
+        if (ids.size() > 1 || arguments.has(JobSyntax.ALL_LOGS)) {
+            return table.ofIds(ids);
         }
         JobId id = ids.getFirst();
         List<String> passed = passOn(ids);
@@ -67,11 +74,8 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         }
         jobs.requireOwnNode(ids);
         JobRecord record = jobs.require(id);
-        requireOwner(id, record);
-        String log = Optional.ofNullable(record.command())
-                .map(JobCommand::log)
-                .filter(file -> !file.isEmpty())
-                .orElseThrow(() -> noLog(id, record));
+        requireOwner(jobs, id, record);
+        String log = log(jobs, id, record);
         if (arguments.has(CommandSyntax.JSON)) {
             return LocalReply.ok(JsonFields.toText(
                     json -> json.text("shortId", jobs.name(id, record)).text("log", log)));
@@ -125,19 +129,29 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         List<Job> found = named.isEmpty() ? own : named;
         Job job = found.stream()
                 .max(Comparator.comparing(Job::hasStarted).thenComparing(Job::start))
-                .orElseThrow(() -> CommandException.usage("None of your detached jobs matches this search."
-                        + Optional.of(jobs.adviceOnNames(arguments.words()))
-                                .filter(advice -> !advice.isEmpty())
-                                .orElse(" To list your jobs: corelink jobs mine")));
+                .orElseThrow(() -> noMatch(jobs, arguments.words()));
         ClientSteps steps = new ClientSteps();
         if (found.size() > 1) {
-            steps.warn(
-                    found.size() + " jobs match. This is the log of " + job.title() + ". For another one, use its ID.");
+            steps.warn(found.size() + " jobs match. This is the log of " + job.title()
+                    + ". For another one, use its ID, or add --all.");
         }
         return steps.next(passOn(List.of(JobId.of(job.parts().getFirst())))).reply();
     }
 
-    private void requireOwner(JobId id, JobRecord record) throws CommandException {
+    static CommandException noMatch(JobLookup jobs, List<String> words) {
+        String advice = jobs.adviceOnNames(words);
+        return CommandException.usage("None of your detached jobs matches this search."
+                + (advice.isEmpty() ? " To list your jobs: corelink jobs mine" : advice));
+    }
+
+    static String log(JobLookup jobs, JobId id, JobRecord record) throws CommandException {
+        return Optional.ofNullable(record.command())
+                .map(JobCommand::log)
+                .filter(file -> !file.isEmpty())
+                .orElseThrow(() -> noLog(jobs, id, record));
+    }
+
+    static void requireOwner(JobLookup jobs, JobId id, JobRecord record) throws CommandException {
         if (!jobs.isCallers(record)) {
             throw new CommandException(
                     CommandException.FAILED,
@@ -145,7 +159,7 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         }
     }
 
-    private CommandException noLog(JobId id, JobRecord record) {
+    static CommandException noLog(JobLookup jobs, JobId id, JobRecord record) {
         return new CommandException(
                 CommandException.FAILED,
                 jobs.name(id, record)
@@ -166,11 +180,11 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
             return steps.again(since.get(), jobs.now(), passed).reply();
         }
         if (record != null) {
-            requireOwner(id, record);
+            requireOwner(jobs, id, record);
             if (record.labels().stored() == null
                     && record.labels().starter() == JobLabels.Starter.SLURM
                     && !record.isOver()) {
-                throw noLog(id, record);
+                throw noLog(jobs, id, record);
             }
             if (record.start() == null && (since.isEmpty() || record.isOver()) && !arguments.has(CommandSyntax.JSON)) {
                 steps.warn(jobs.name(id) + (record.isOver() ? " never started." : " is still queued."));
@@ -184,7 +198,7 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         }
         CommandException missing = record == null
                 ? jobs.unknownToSlurm(id)
-                : record.labels().stored() == null ? noLog(id, record) : JobLookup.noJobFile(id);
+                : record.labels().stored() == null ? noLog(jobs, id, record) : JobLookup.noJobFile(id);
         return steps.fromJobFile("log", id.slurmJob(), missing, mode(record != null && !record.isOver()), lines)
                 .reply();
     }

@@ -1,7 +1,9 @@
 package org.corelink.job.command;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.Query.QueryResult;
@@ -30,15 +32,21 @@ record RerunChange(List<String> options) {
 
     static final Option APPLIES = Option.flag("--applies-changes", "");
 
+    private static final String FIRST = ReservationSyntax.FIRST.name() + "=true";
+
+    private static final Pattern SEVERAL_VARIABLES = Pattern.compile(",[A-Z][A-Z0-9_]*+=");
+
     static final String HELP = "To change a job, use options such as --gpus 2, --env NAME=value or --args --batch 16.";
 
     /** Refuses invalid values before any job is touched. */
     static RerunChange of(CommandArguments given) throws CommandException {
-        List<String> options = Stream.of(
+        List<String> values = Stream.of(
                         GPUS, ReservationSyntax.TIME, ReservationSyntax.SHARE, ReservationSyntax.SEARCH, ENV, ARG, ARGS)
                 .flatMap(option -> given.values(option).stream()
                         .map(value -> (option.equals(ARGS) ? ARG : option).name() + "=" + value))
                 .toList();
+        List<String> options = new ArrayList<>(given.has(ReservationSyntax.FIRST) ? List.of(FIRST) : List.of());
+        options.addAll(values);
         require(
                 options.stream()
                         .flatMapToInt(String::chars)
@@ -67,8 +75,18 @@ record RerunChange(List<String> options) {
         return new RerunChange(options);
     }
 
-    /** The job may have such an option too, so it isn't refused. */
+    /** Each of these can be intended, so none is refused. */
     static Optional<String> warning(CommandArguments given) {
+        List<String> words = given.values(ARGS);
+        if (words.size() == 1 && words.getFirst().matches("--?[A-Za-z][^ =]*+ .++")) {
+            return Optional.of("Warning: The job gets " + ShellWord.of(words.getFirst())
+                    + " as one argument. For several, leave out the quotes.");
+        }
+        if (given.values(ENV).stream()
+                .anyMatch(text -> SEVERAL_VARIABLES.matcher(text).find())) {
+            return Optional.of(
+                    "Warning: --env sets one variable, whose value includes the comma. For several, repeat --env.");
+        }
         return given.values(ARGS).stream()
                 .filter(word -> word.startsWith("--")
                         && JobSyntax.RERUN.option(word.split("=", 2)[0]).isPresent())
@@ -89,6 +107,10 @@ record RerunChange(List<String> options) {
         String last = "";
         for (String option : options) {
             String[] parts = option.split("=", 2);
+            if (option.equals(FIRST)) {
+                text.append(' ').append(parts[0]);
+                continue;
+            }
             boolean isArgument = parts[0].equals(ARG.name());
             text.append(!isArgument ? " " + parts[0] : parts[0].equals(last) ? "" : " " + ARGS.name())
                     .append(' ')

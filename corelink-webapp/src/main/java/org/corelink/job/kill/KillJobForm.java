@@ -77,7 +77,7 @@ public class KillJobForm {
     public static String describeQueued(int count, List<Job> jobs) {
         Job first = jobs.getFirst();
         return Plural.counted(count, "queued job") + " of " + first.user() + "'s "
-                + SweepName.of(jobs.stream().map(Job::name).sorted().toList()) + " on "
+                + SweepName.ofEach(jobs.stream().map(Job::name).sorted().toList()) + " on "
                 + first.hosts().getFirst();
     }
 

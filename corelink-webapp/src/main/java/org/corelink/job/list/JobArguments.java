@@ -14,11 +14,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.shared.PrintableText;
 
-/** Tells jobs with the same name apart by the arguments that differ. Only a job's own node has its command line. */
+/** Tells jobs with the same name apart by the arguments that differ. A job of {@code --param} has its settings instead. */
 public final class JobArguments {
     private static final int MAX_LENGTH = 60;
     private static final Pattern OPTION = Pattern.compile("--?[A-Za-z][^=]*+");
@@ -36,21 +37,30 @@ public final class JobArguments {
                 .flatMap(entry -> Stream.ofNullable(entry.status()))
                 .map(status -> status.job().parts().getFirst())
                 .filter(part -> part.record().command() != null
-                        && part.record().labels().starter().isRun()
+                        && isComparable(part.record().labels())
                         && maySee.test(part.record()))
                 .toList();
         Map<String, String> texts = new HashMap<>();
+        visible.stream()
+                .filter(part -> !command(part).settings().isEmpty())
+                .forEach(part -> texts.put(part.id(), command(part).settings()));
         compare(visible, job -> job.labels().sweep(), texts);
-        compare(visible.stream().filter(part -> !texts.containsKey(part.id())).toList(), _ -> "", texts);
+        compare(visible, _ -> "", texts);
         texts.values().removeIf(String::isEmpty);
         return texts;
+    }
+
+    /** Of the jobs that were started by hand, only scripts have arguments that their users chose. A notebook's kernel doesn't. */
+    private static boolean isComparable(JobLabels labels) {
+        return labels.starter().isRun() || labels.name().endsWith(".py");
     }
 
     /** Whether the command of a job of {@code run} has these whole words. {@code lr=3e-4} also finds {@code --lr 3e-4}. */
     public static boolean has(JobRecord job, String text) {
         return job.command() != null
                 && job.labels().starter().isRun()
-                && plainWords(job.command().line()).contains(plainWords(text));
+                && plainWords(job.command().line() + " " + job.command().settings())
+                        .contains(plainWords(text));
     }
 
     private static String plainWords(String text) {
@@ -59,10 +69,12 @@ public final class JobArguments {
 
     private static void compare(List<JobPart> jobs, Function<JobRecord, String> key, Map<String, String> texts) {
         for (List<JobPart> group : jobs.stream()
+                .filter(part -> !texts.containsKey(part.id()))
                 .collect(Collectors.groupingBy(part -> List.of(
                         part.record().labels().user(),
                         part.record().labels().name(),
-                        command(part).directory(),
+                        // A sweep has one directory, which its nodes may name differently.
+                        key.apply(part.record()).isEmpty() ? command(part).directory() : "",
                         key.apply(part.record()))))
                 .values()) {
             if (group.size() > 1) {

@@ -22,6 +22,7 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.JobFindings;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobState;
+import org.corelink.job.OwnOrder;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.GpuPause;
@@ -99,10 +100,19 @@ public final class JobEntries {
                 .filter(record -> record.labels().starter().isRun())
                 .map(record -> record.labels().user())
                 .toList();
+        List<OwnOrder.Place<Instant>> left = started.stream()
+                .filter(record -> record.labels().options().first() != 0)
+                .map(record -> new OwnOrder.Place<>(record.labels().user(), record.submitted()))
+                .toList();
+        List<Job> byPlace = OwnOrder.arrange(
+                queued,
+                job -> new OwnOrder.Place<>(job.user(), job.submitted()),
+                job -> job.options().first(),
+                left);
         return Optional.ofNullable(nodes.get(node))
                 .map(NodeBookings::order)
                 .orElse(QueueOrder.FAIR)
-                .sort(queued, Job::user, Job::gpuCount, held, served);
+                .sort(byPlace, Job::user, Job::gpuCount, held, served);
     }
 
     public JobEntry of(JobStatus status, @Nullable QueueSlot slot) {

@@ -121,6 +121,25 @@ public record JobEntry(
     public record Allocation(
             @Nullable Instant end, @Nullable Boolean isUnused) {}
 
+    public JobEntry with(JobStatus other) {
+        return new JobEntry(
+                id,
+                state,
+                user,
+                isUserGuessed,
+                name,
+                link,
+                places,
+                gpus,
+                start,
+                end,
+                metrics,
+                detail,
+                queue,
+                facts,
+                other);
+    }
+
     /** Whether {@code corelink run} holds GPUs for it that no process uses. */
     public boolean isAllocatedRun() {
         return facts.allocation != null && Boolean.TRUE.equals(facts.allocation.isUnused);

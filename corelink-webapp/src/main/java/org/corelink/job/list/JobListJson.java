@@ -45,7 +45,8 @@ public final class JobListJson {
                                     .text("log", command.log())
                                     .text("note", command.note())
                                     .text("logEnd", command.logEnd())
-                                    .text("omittedVariables", command.omittedVariables()));
+                                    .text("omittedVariables", command.omittedVariables())
+                                    .text("settings", command.settings()));
                 })
                 .objects("unlistedNodes", list.unlisted(), JobListJson::write)
                 .texts("hints", list.hints()));

@@ -1,5 +1,6 @@
 package org.corelink.job.local;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.corelink.job.Exit;
@@ -20,6 +21,11 @@ interface JobHost extends AutoCloseable {
 
     /** The kernel's name for the process; empty if unknown. */
     String name(RunningProcess process);
+
+    /** The process's command line; empty if unknown. */
+    default List<String> arguments(RunningProcess process) {
+        return List.of();
+    }
 
     /** The process's working directory; empty if unknown. */
     String directory(RunningProcess process);

@@ -16,6 +16,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.job.JobChange;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobLabels.Starter;
 import org.corelink.job.JobRecord;
@@ -37,6 +38,7 @@ import org.corelink.node.owner.ProcessContainer;
 import org.corelink.node.owner.UserName;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.ShellWord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -288,6 +290,16 @@ public final class JobRecorder implements AutoCloseable {
                 .forEach(book::save);
     }
 
+    /** Returns whether the job is running. */
+    public synchronized boolean change(long number, JobChange change) {
+        Optional<OpenJob> running = book.ofNumber(number);
+        running.ifPresent(job -> {
+            job.relabel(change.applyTo(job.labels()));
+            book.publish(job);
+        });
+        return running.isPresent();
+    }
+
     /** The supervisor of a job has signaled it at its time limit, maybe while the server was down. */
     public synchronized void onTimeLimit(RunningProcess supervisor) {
         book.open().stream().filter(job -> supervisor.equals(job.wrapper())).forEach(OpenJob::onTimeLimit);
@@ -484,8 +496,7 @@ public final class JobRecorder implements AutoCloseable {
             Instant start = outlived.containsKey(worker.launcher().run())
                     ? now.time()
                     : now.at(worker.process().sinceBoot());
-            JobCommand command = new JobCommand(
-                    Objects.requireNonNullElse(worker.owner().command(), ""), host.directory(worker.process()), "");
+            JobCommand command = new JobCommand(commandLine(worker), host.directory(worker.process()), "");
             OpenJob created = book.create(
                     JobLabels.of(isOfSlurm ? Starter.SLURM : Starter.OTHER, Pods.account(user), program, slurmJob, 0),
                     start,
@@ -497,6 +508,21 @@ public final class JobRecorder implements AutoCloseable {
         });
         attach(job, launcher);
         book.save(job);
+    }
+
+    /** What its user has typed. A worker's own command line often only names the module that starts it. */
+    private String commandLine(LocalJob.Worker worker) {
+        Launcher launcher = worker.launcher();
+        boolean isTyped = launcher.evidence() == Launcher.Evidence.PROCESS_TREE
+                && launcher.process().uid() == worker.process().uid();
+        List<String> words = isTyped ? host.arguments(launcher.process()) : List.of();
+        if (words.isEmpty()) {
+            return Objects.requireNonNullElse(worker.owner().command(), "");
+        }
+        // A program that sets its own title has it as one word.
+        return words.size() == 1
+                ? words.getFirst()
+                : words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     }
 
     /** Whether a job of {@code corelink run} has left this worker in the background, or has started its container. */

@@ -1,6 +1,7 @@
 package org.corelink.job.local;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
@@ -65,6 +66,11 @@ final class LinuxJobHost implements JobHost {
     @Override
     public String name(RunningProcess process) {
         return LinuxProcess.of(process.pid()).name();
+    }
+
+    @Override
+    public List<String> arguments(RunningProcess process) {
+        return LinuxProcess.of(process.pid()).arguments();
     }
 
     @Override

@@ -55,7 +55,10 @@ public final class JobFeed {
 
     /** A hash of what the page shows besides the cells. It leaves out the order, which may follow a start time that is a little off. */
     static int layout(JobList list) {
+        // A sweep's times aren't cells, so its row is fetched once a minute.
+        boolean hasRunningSweep = SweepRow.isAnyRunning(list.entries());
         return list.unlisted().hashCode()
+                + (hasRunningSweep ? Long.hashCode(list.time().getEpochSecond() / 60) : 0)
                 + list.entries().stream()
                         .mapToInt(entry -> Objects.hash(
                                 entry.id(),

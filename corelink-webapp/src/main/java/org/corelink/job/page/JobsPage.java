@@ -220,7 +220,17 @@ public class JobsPage {
      * @param here those on this node
      * @param command for those on other nodes; empty if there are none
      */
-    public record ShownSweep(SweepRow row, String link, List<JobStatus> here, String command) {
+    public record ShownSweep(SweepRow row, String link, List<JobStatus> here, String command, Instant now) {
+        public String elapsed() {
+            return row.elapsed(now);
+        }
+
+        /** The counts of its jobs, with the time left if that can be estimated. */
+        public String progress() {
+            String timeLeft = row.timeLeft(now);
+            return timeLeft.isEmpty() ? row.counts() : row.counts() + " · " + timeLeft;
+        }
+
         public String describeHere() {
             return KillJobForm.describeQueued(
                     here.size(), here.stream().map(JobStatus::job).toList());
@@ -234,7 +244,8 @@ public class JobsPage {
                         + (period == JobPeriod.DAY ? "" : "&period=" + period.key()),
                 sweep.queued().stream().filter(killing::canCancel).toList(),
                 SweepRow.killCommand(
-                        sweep.queued().stream().filter(killing::needsCommand).toList()));
+                        sweep.queued().stream().filter(killing::needsCommand).toList()),
+                all.time());
     }
 
     /** Null unless the page lists the jobs of one sweep. */

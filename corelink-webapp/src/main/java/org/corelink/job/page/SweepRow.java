@@ -1,11 +1,15 @@
 package org.corelink.job.page;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -17,6 +21,7 @@ import org.corelink.job.JobState;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.SweepName;
+import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
 import org.corelink.shared.text.ShellWord;
 
@@ -29,6 +34,7 @@ public record SweepRow(List<JobEntry> jobs) {
     /** Two jobs are easier to read than their summary. */
     private static final int MIN_JOBS = 3;
 
+    private static final int MIN_RESULTS = 3;
     private static final int MAX_REASONS = 3;
 
     /** A command line takes arguments of 16 KiB. */
@@ -60,6 +66,16 @@ public record SweepRow(List<JobEntry> jobs) {
                 .map(SweepRow::new)
                 .forEach(sweep -> sweep.jobs.forEach(job -> sweeps.put(job.id(), sweep)));
         return sweeps;
+    }
+
+    static boolean isAnyRunning(List<JobEntry> entries) {
+        Map<String, Long> sizes = entries.stream()
+                .filter(entry ->
+                        entry.status() != null && !first(entry).labels().sweep().isEmpty())
+                .collect(Collectors.groupingBy(entry -> first(entry).labels().sweep(), Collectors.counting()));
+        return entries.stream()
+                .filter(entry -> entry.status() != null && entry.state().isActive())
+                .anyMatch(entry -> sizes.getOrDefault(first(entry).labels().sweep(), 0L) >= MIN_JOBS);
     }
 
     private static JobRecord first(JobEntry entry) {
@@ -109,6 +125,59 @@ public record SweepRow(List<JobEntry> jobs) {
         return segments().stream()
                 .map(each -> Quantity.count(each.count) + " " + each.key)
                 .collect(Collectors.joining(" · "));
+    }
+
+    /** The time from its first start until now, or until its last end; empty before it starts. */
+    public String elapsed(Instant now) {
+        Optional<Instant> start = statuses()
+                .map(JobStatus::job)
+                .filter(Job::hasStarted)
+                .map(Job::start)
+                .min(Comparator.naturalOrder());
+        Instant end = statuses()
+                .map(status -> Objects.requireNonNullElse(status.end(), now))
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        return start.map(time -> JobCells.duration(Duration.between(time, end))).orElse("");
+    }
+
+    /** {@code "about 40 min left"}, if its jobs go on as fast and on as many GPUs as now; empty without enough results or running jobs, or if one takes far longer than the others did. */
+    public String timeLeft(Instant now) {
+        List<JobStatus> succeeded = jobs.stream()
+                .filter(job -> JobTab.SUCCEEDED.count(List.of(job)) > 0)
+                .map(job -> Objects.requireNonNull(job.status()))
+                .toList();
+        List<JobStatus> running = statuses()
+                .filter(status -> status.job().hasStarted() && !status.state().isOver())
+                .toList();
+        if (succeeded.size() < MIN_RESULTS || running.isEmpty()) {
+            return "";
+        }
+        long mean = Math.round(succeeded.stream()
+                .mapToLong(status -> status.duration().toSeconds())
+                .average()
+                .orElseThrow());
+        Duration longest = succeeded.stream()
+                .map(JobStatus::duration)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        Instant tooOld = now.minus(longest.multipliedBy(2));
+        if (running.stream().anyMatch(status -> status.job().start().isBefore(tooOld))) {
+            return "";
+        }
+        LongSummaryStatistics rests = running.stream()
+                .mapToLong(status -> Math.max(
+                        0, mean - Duration.between(status.job().start(), now).toSeconds()))
+                .summaryStatistics();
+        long seconds = Math.max(rests.getMax(), (rests.getSum() + mean * queued().size()) / running.size());
+        return seconds == 0
+                ? ""
+                : "about " + JobCells.duration(Duration.ofMinutes(Math.ceilDiv(seconds, 60))) + " left";
+    }
+
+    /** Prints the last line of each job. */
+    public String resultsCommand() {
+        return "corelink logs --all --tail 1 " + search();
     }
 
     /** Why some of its jobs failed, such as {@code "out of GPU memory"}. */

@@ -12,6 +12,7 @@ import org.corelink.job.JobResult;
 import org.corelink.job.JobResult.Cause;
 import org.corelink.job.JobState;
 import org.corelink.job.NodeJobs;
+import org.corelink.job.OwnOrder;
 import org.corelink.job.local.JournalEntry;
 import org.corelink.job.local.RunRequest;
 
@@ -31,6 +32,16 @@ public record FormerQueue(
                 .stream()
                 .sorted(Comparator.comparing(JobRecord::begin))
                 .map(job -> job.labels().user())
+                .toList();
+    }
+
+    /** The places of the jobs that went first, and have started. */
+    List<OwnOrder.Place<Duration>> leftPlaces(Moment now) {
+        return records
+                .select(job -> job.start() != null && job.labels().options().first() != 0)
+                .stream()
+                .map(job -> new OwnOrder.Place<>(
+                        job.labels().user(), Duration.between(now.timeAt(Duration.ZERO), job.submitted())))
                 .toList();
     }
 

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import org.corelink.job.JobOptions;
+import org.corelink.job.OwnOrder;
 import org.corelink.job.local.RunRequest;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.linux.RunningProcess;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param end of the reservation at the latest; null for the end of the program
  * @param since when the command began to wait, after the start of the host
  * @param wrapper the process that waits for a detached job of 0.03.0; null for any other
+ * @param first see {@link JobOptions#first}
  */
 public record GpuRequest(
         QueueClient client,
@@ -30,7 +33,31 @@ public record GpuRequest(
         GpuChoice choice,
         @Nullable PeriodEnd end,
         Duration since,
-        @Nullable RunningProcess wrapper) {
+        @Nullable RunningProcess wrapper,
+        long first) {
+    public GpuRequest(
+            QueueClient client,
+            String user,
+            String program,
+            int count,
+            GpuChoice choice,
+            @Nullable PeriodEnd end,
+            Duration since,
+            @Nullable RunningProcess wrapper) {
+        this(client, user, program, count, choice, end, since, wrapper, 0);
+    }
+
+    /** The same request for a job with these options. */
+    GpuRequest with(JobOptions options) {
+        return options.first() == first
+                ? this
+                : new GpuRequest(client, user, program, count, choice, end, since, wrapper, options.first());
+    }
+
+    OwnOrder.Place<Duration> place() {
+        return new OwnOrder.Place<>(user, since);
+    }
+
     /** Whether it waits for a reboot that has been pending since that uptime. A detached job that this would lose doesn't. */
     boolean isAfter(@Nullable Duration reboot) {
         boolean canWait = client.isCommand() ? wrapper == null : client.process() == null;
@@ -41,7 +68,7 @@ public record GpuRequest(
     GpuRequest behind(GpuRequest other) {
         return since.compareTo(other.since) >= 0
                 ? this
-                : new GpuRequest(client, user, program, count, choice, end, other.since, wrapper);
+                : new GpuRequest(client, user, program, count, choice, end, other.since, wrapper, first);
     }
 
     /** The lease of these GPUs from now on. */

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.job.OwnOrder;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.WaitReason;
 import org.corelink.node.gpu.Availability;
@@ -46,6 +47,9 @@ final class GpuScheduler {
     private final Map<Gpu, Long> kept = new HashMap<>();
 
     private final SequencedSet<String> served = new LinkedHashSet<>();
+    /** Those of the jobs that went first, and have started. */
+    private final List<OwnOrder.Place<Duration>> leftPlaces = new ArrayList<>();
+
     private QueueEvent.Sample sample = QueueEvent.Sample.NONE;
     /** Whole GPUs and MIG instances. */
     private List<Gpu> parts = List.of();
@@ -71,6 +75,24 @@ final class GpuScheduler {
 
     void onStart(String user) {
         served.addLast(user);
+    }
+
+    void onStartOfFirst(OwnOrder.Place<Duration> place) {
+        leftPlaces.add(place);
+    }
+
+    /** The user's other jobs no longer stay in front. */
+    void onFirst(String user) {
+        collecting.removeIf(job -> job.request.user().equals(user));
+    }
+
+    /** A place only matters to older jobs. */
+    void forgetLeftPlaces(Supplier<List<QueueJob>> queued) {
+        if (!leftPlaces.isEmpty()) {
+            Optional<Duration> oldest =
+                    queued.get().stream().map(job -> job.request.since()).min(Comparator.naturalOrder());
+            leftPlaces.removeIf(place -> oldest.isEmpty() || place.time().compareTo(oldest.get()) < 0);
+        }
     }
 
     void onReturn(Lease lease, Moment now) {
@@ -115,7 +137,7 @@ final class GpuScheduler {
             }
             users.forEach(user -> counts.merge(user, 1, Integer::sum));
         }
-        return new Turns(order, counts, List.copyOf(served));
+        return new Turns(order, counts, List.copyOf(served), List.copyOf(leftPlaces));
     }
 
     List<Gpu> unheld(List<Lease> held) {

@@ -40,7 +40,7 @@ public sealed interface QueueEffect {
         WITHDRAWN,
         FULL,
         NONE_FREE,
-        /** The job to rerun isn't in the expected state. */
+        /** The job to rerun or edit isn't in the expected state. */
         CONFLICT
     }
 }

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.corelink.job.JobChange;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.local.StoredRequest;
@@ -31,7 +32,11 @@ public sealed interface QueueEvent {
             @Nullable StoredRequest stored,
             boolean waits,
             @Nullable Replaced replaced)
-            implements QueueEvent {}
+            implements QueueEvent {
+        public Submit withCall(long other) {
+            return new Submit(other, request, labels, command, stored, waits, replaced);
+        }
+    }
 
     /**
      * The job that a submission reruns.
@@ -64,6 +69,9 @@ public sealed interface QueueEvent {
 
     /** Cancels those of these jobs that haven't started. */
     record Cancel(long call, Collection<Long> numbers) implements QueueEvent {}
+
+    /** Changes a job if it's still queued. */
+    record Edit(long call, long number, JobChange change) implements QueueEvent {}
 
     /** Notes that a job that is over was submitted again, elsewhere. */
     record Link(long call, long number, String rerunAs) implements QueueEvent {}

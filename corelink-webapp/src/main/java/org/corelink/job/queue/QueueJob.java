@@ -26,11 +26,11 @@ final class QueueJob {
     /** Negative for the lease of an earlier release, which has no record. */
     final long number;
 
-    final JobLabels labels;
     final JobCommand command;
     /** Null in the foreground. */
     final @Nullable StoredRequest stored;
 
+    JobLabels labels;
     GpuRequest request;
     Instant submitted;
     Phase phase = Phase.READY;
@@ -65,7 +65,7 @@ final class QueueJob {
         this.labels = labels;
         this.command = command;
         this.stored = stored;
-        this.request = request;
+        this.request = request.with(labels.options());
         this.submitted = submitted;
     }
 
@@ -171,6 +171,14 @@ final class QueueJob {
                         null,
                         Reservation.Scheduler.CORELINK,
                         ""));
+    }
+
+    /** Lists sort by the time of the submission. It's computed from the uptime, and a sweep's jobs are closer than that is exact. */
+    void placeBehind(QueueJob other) {
+        request = request.behind(other.request);
+        if (submitted.isBefore(other.submitted)) {
+            submitted = other.submitted;
+        }
     }
 
     int share() {

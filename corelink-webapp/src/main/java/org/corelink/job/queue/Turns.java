@@ -1,5 +1,6 @@
 package org.corelink.job.queue;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -7,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.corelink.job.OwnOrder;
 import org.corelink.job.QueueOrder;
 
 /**
@@ -14,13 +16,15 @@ import org.corelink.job.QueueOrder;
  *
  * @param held the number of GPUs that each user has
  * @param served the users who have had jobs, the one with the latest start last
+ * @param leftPlaces see {@link OwnOrder#arrange}
  */
-record Turns(QueueOrder order, Map<String, Integer> held, List<String> served) {
+record Turns(
+        QueueOrder order, Map<String, Integer> held, List<String> served, List<OwnOrder.Place<Duration>> leftPlaces) {
     /** The same after that user has returned a GPU. */
     Turns withoutGpuOf(String user) {
         Map<String, Integer> fewer = new HashMap<>(held);
         fewer.computeIfPresent(user, (_, count) -> count - 1);
-        return new Turns(order, fewer, served);
+        return new Turns(order, fewer, served, leftPlaces);
     }
 
     /** The jobs of {@code first} stay in front. */
@@ -32,7 +36,11 @@ record Turns(QueueOrder order, Map<String, Integer> held, List<String> served) {
         byAge.sort(Comparator.comparing(job -> request.apply(job).since()));
         List<T> all = new ArrayList<>(first);
         all.addAll(order.sort(
-                byAge,
+                OwnOrder.arrange(
+                        byAge,
+                        job -> request.apply(job).place(),
+                        job -> request.apply(job).first(),
+                        leftPlaces),
                 job -> request.apply(job).user(),
                 job -> request.apply(job).count(),
                 gpus,

@@ -70,6 +70,10 @@ record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArgument
         if (names.isEmpty()) {
             return Optional.empty();
         }
+        if (!arguments.has(NODE) && names.getFirst().matches("[^/]++/[0-9]++")) {
+            throw usage("release is for reservations, and " + names.getFirst() + " is a job. "
+                    + ReservationSyntax.NO_PAUSE);
+        }
         if (names.size() > 1 || (!arguments.has(NODE) && names.getFirst().matches("[0-9,-]+"))) {
             throw usage(
                     "Unexpected argument \"" + names.getLast() + "\". Example: corelink release --node ws3 --gpu 0,1");

@@ -16,6 +16,9 @@ import org.corelink.ui.terminal.CommandSyntax.Option;
 
 /** The commands that give out GPUs, or keep jobs off them. */
 public final class ReservationSyntax {
+    /** For those who type Slurm's {@code hold} or {@code release} with a job. */
+    public static final String NO_PAUSE =
+            "Jobs can't be paused. To submit a cancelled job again, use 'corelink rerun'.";
 
     static final Option COUNT = new Option(
             List.of("-n", "--gpus"), CommandSyntax.Arity.ONE, "N", "Use this many GPUs on one node (default: 1).");
@@ -30,6 +33,8 @@ public final class ReservationSyntax {
             "Kill the job after it has run this long, such as 8h, or none. It gets two minutes to save its work.");
     public static final Option SHARE =
             Option.value("--share", "N", "Let up to N of your detached jobs with the same N use one GPU.");
+    public static final Option FIRST =
+            Option.flag("--first", "Go ahead of your own queued jobs. Other users keep their turns.");
     static final Option FROM =
             Option.words("--from", "TIME", "The time at which the reservation starts, if that isn't now.");
     public static final Option NODE =
@@ -78,9 +83,17 @@ public final class ReservationSyntax {
                             "WHICH",
                             "The variables that the job gets: all of yours (default), merge to add those of your login"
                                     + " on another node, or none but PATH and your Conda or virtual environment."),
+                    new Option(
+                            List.of("--param"),
+                            CommandSyntax.Arity.REPEATED,
+                            "NAME=VALUES",
+                            "With -d, submit a job for each value, with {NAME} replaced. Write a list (a,b), a range"
+                                    + " (1..8) or @FILE for its lines. Several parameters give every combination."),
+                    Option.flag("--dry-run", "With -d, only print the commands."),
                     SEARCH,
                     TIME,
                     SHARE,
+                    FIRST,
                     Option.words(
                             FOR.name(),
                             FOR.label(),
@@ -92,6 +105,7 @@ public final class ReservationSyntax {
             List.of(
                     "corelink run -n 2 -- python train.py",
                     "corelink run -d --node any --name lr-3e-4 -- python train.py --lr 3e-4",
+                    "corelink run -d --param lr=1e-4,3e-4 -- python train.py --lr {lr}",
                     "corelink run --search 'vram>=40' BATCH=64 ./train.sh",
                     "corelink run"));
 

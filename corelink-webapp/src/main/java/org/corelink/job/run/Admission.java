@@ -76,7 +76,7 @@ record Admission(RunMessages messages, Accounts accounts) {
         return messages.details(question, search, mayView(job));
     }
 
-    private boolean mayView(RunRequest job) throws InterruptedException {
+    boolean mayView(RunRequest job) throws InterruptedException {
         return job.process().uid() == 0 || accounts.rolesOf(job.user()).contains(Role.VIEWER);
     }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.job.JobOptions;
 import org.corelink.job.WaitReason;
 import org.corelink.job.local.JournalEntry;
 import org.corelink.job.queue.Lease;
@@ -22,6 +23,7 @@ import org.corelink.node.linux.ProcStat;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.CommandException;
+import org.jspecify.annotations.Nullable;
 
 /** The processes that wait for the queue's word: commands in the foreground, and runners' children that have claimed a job. Only for the queue's thread. */
 @Impure
@@ -72,14 +74,21 @@ final class QueueConnections {
         }
     }
 
-    /** Returns whether it went to a runner. A process that misses the response asks again. */
-    boolean start(QueueEffect.Start start) {
+    /** Returns whether it went to a runner. A process that misses the response asks again. {@code options} are those of its record. */
+    boolean start(QueueEffect.Start start, @Nullable JobOptions options) {
+        // corelink edit may have changed the limit.
+        String limit = options == null ? "" : "time " + Objects.toString(options.limitSeconds(), "") + "\n";
         Lease lease = start.lease();
-        Optional.ofNullable(commands.remove(lease.process()))
-                .ifPresent(run -> run.start(start.number(), lease, messages));
+        Optional.ofNullable(commands.remove(lease.process())).ifPresent(run -> {
+            boolean isEdited = options != null
+                    && !Objects.equals(
+                            options.timeLimit(), run.question.options().timeLimit());
+            run.start(start.number(), lease, isEdited ? limit : "", messages);
+        });
         Claimant claimant = claimants.remove(lease.process());
         if (claimant != null) {
             claimant.channel.sendLast((start.warning().isEmpty() ? "" : "say Warning: " + start.warning() + "\n")
+                    + limit
                     + messages.start(start.number(), claimant.program, lease, false, false));
         }
         return claimant != null;

@@ -368,7 +368,7 @@ public final class QueueServer implements AutoCloseable {
         private void start(QueueEffect.Start start) {
             Reservation held = start.lease().reservation();
             JobRecord job = recorder.records().find(start.number());
-            if (connections.start(start)
+            if (connections.start(start, job == null ? null : job.labels().options())
                     && !start.isRepeated()
                     && job != null
                     && !job.labels().options().isShared()) {

@@ -85,9 +85,10 @@ final class RunConnection {
         }
     }
 
-    synchronized void start(long number, Lease lease, RunMessages messages) {
+    /** {@code lines} go before those of the start. */
+    synchronized void start(long number, Lease lease, String lines, RunMessages messages) {
         sendId(messages.id(number));
-        channel.sendLast(messages.start(number, question.program(), lease, position > 0, question.isFormer()));
+        channel.sendLast(lines + messages.start(number, question.program(), lease, position > 0, question.isFormer()));
     }
 
     void say(List<String> lines) {

@@ -67,7 +67,7 @@ record RunQuestion(
         @Nullable List<String> arguments,
         JobOptions options) {
     /** The fields of the requests {@code run} and {@code submit}. */
-    static final String FIELDS = "gpus search for wait since zone name arg omitted time share";
+    static final String FIELDS = "gpus search for wait since zone name arg omitted time share first";
 
     /** Of 0.03.0. Adds the fields of a {@link Submission}. Only sent with {@code --name} or {@code --detach}. */
     static final String WITH_SUBMISSION = "corelink-run-3";
@@ -132,7 +132,7 @@ record RunQuestion(
         ZoneRules zone = ClientTerminal.parseZone(message.text("zone"));
         PeriodEnd end = end(message.text("for"), typed, zone);
         return new RunQuestion(
-                message.number("pid"),
+                message.has("pid") ? message.number("pid") : 0,
                 (int) count,
                 message.text("search"),
                 end,
@@ -148,7 +148,7 @@ record RunQuestion(
                 zone,
                 new Submission(message.text("name"), message.text("log"), -1, message.text("omitted")),
                 message.arguments(),
-                options);
+                options.withFirst(message.has("first") ? Instant.now().toEpochMilli() : 0));
     }
 
     static String fileName(String word) {
@@ -260,7 +260,8 @@ record RunQuestion(
                         "",
                         "",
                         "",
-                        submission.omitted()),
+                        submission.omitted(),
+                        ""),
                 wrapper);
     }
 

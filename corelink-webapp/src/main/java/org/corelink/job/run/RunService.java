@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.corelink.job.JobOptions;
+import org.corelink.job.WaitReason;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.job.local.LogEnd;
 import org.corelink.job.local.RunRequest;
@@ -57,7 +58,10 @@ public final class RunService {
         List<QueueProtocol.Request> requests = new ArrayList<>(new RunnerService(queue, recorder).requests());
         RerunService reruns = new RerunService(queue, recorder.records());
         requests.addAll(reruns.requests());
-        requests.addAll(new SubmitService(queue, recorder.records(), reruns, admission, slurm, sweeps).requests());
+        SubmitService submissions = new SubmitService(queue, recorder.records(), reruns, admission, slurm, sweeps);
+        requests.addAll(submissions.requests());
+        requests.addAll(new BatchService(submissions, queue, admission).requests());
+        requests.add(new EditService(queue, recorder).request());
         requests.add(sweeps.request());
         requests.add(QueueProtocol.Request.of(
                 "options", RunQuestion.FIELDS, (message, _, connection) -> checkOptions(message, connection)));
@@ -156,6 +160,13 @@ public final class RunService {
         } else if (isNew && position != null) {
             run.report(position, snapshot.isStorageFailing(), messages);
             run.say(admission.details(question, job, search));
+            long ownAhead = snapshot.line().get().stream()
+                    .limit(position - 1L)
+                    .filter(other ->
+                            other.user().equals(job.user()) && !other.client().isCommand())
+                    .count();
+            run.say(List.of(WaitReason.describeOwnAhead(
+                    ownAhead, messages.id(reply.numbers().getFirst()))));
         }
     }
 }

@@ -20,8 +20,9 @@ final class Runner {
     private long usedNanos = System.nanoTime();
     private boolean hasQueued;
 
-    /** {@code name} is what the server has called the context of its submitter; empty if systemd has started it. One of 0.03.1 doesn't know {@code --time} and {@code --share}. */
-    record Connection(LineChannel channel, String name, ProcessContext context, boolean knowsOptions) {}
+    /** {@code name} is what the server has called the context of its submitter; empty if systemd has started it. One of 0.03.1 doesn't know {@code --time} and {@code --share}, and one of 0.03.2 no changed limit. */
+    record Connection(
+            LineChannel channel, String name, ProcessContext context, boolean knowsOptions, boolean knowsEdits) {}
 
     Runner(QueueClient client) {
         this.client = client;

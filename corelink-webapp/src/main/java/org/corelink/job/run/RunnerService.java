@@ -53,7 +53,8 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
                         new LineChannel(connection.handOver()),
                         message.text("context"),
                         context,
-                        message.has("options")));
+                        message.has("options"),
+                        message.text("options").equals("edits")));
         queue.thread.post(new QueueEvent.Contact(runner, Presence.CONNECTED, ""));
     }
 

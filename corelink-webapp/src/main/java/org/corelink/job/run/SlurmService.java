@@ -58,6 +58,9 @@ public record SlurmService(
             throw CommandException.usage(
                     "Slurm always queues a detached job, so -d can't be used with --no-wait. Leave out one of them.");
         }
+        if (message.has("first") && !question.submission().isDetached()) {
+            throw CommandException.usage("With Slurm, --first needs -d. Leave it out, or detach the job.");
+        }
         if (message.has("private")) {
             throw CommandException.usage(
                     "Slurm can't pass on open files such as <(command), or a directory that has no path. Use ordinary"

@@ -5,9 +5,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongFunction;
 import org.corelink.cluster.Quantity;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.NodeJobs;
@@ -25,6 +29,7 @@ import org.corelink.shared.PrintableText;
 import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.LocalConnection;
 import org.corelink.ui.terminal.TerminalTime;
+import org.jspecify.annotations.Nullable;
 
 /** Serves the requests of {@code run -d}. The server never opens the job file. */
 @Impure
@@ -38,115 +43,173 @@ record SubmitService(
     /** A job whose GPUs are free should be running when its ID is printed. */
     private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
+    private static final String FIELDS =
+            RunQuestion.FIELDS + " file log script checksum private port needs sweep settings";
+
+    /** Those of a job in a batch. */
+    static final Set<String> BATCH_FIELDS = Set.of(FIELDS.split(" ", -1));
+
+    /** A job as its client has sent it. */
+    record Submission(QueueMessage message, RunQuestion question, RunRequest request, GpuSearch search, String sweep) {}
+
     List<QueueProtocol.Request> requests() {
         return List.of(QueueProtocol.Request.of(
                 "submit",
-                RunQuestion.FIELDS
-                        + " file log script checksum private port rerun-of repeated needs replaces replaces-file"
-                        + " replaces-state sweep "
-                        + SlurmService.FIELDS,
+                FIELDS + " rerun-of repeated replaces replaces-file replaces-state " + SlurmService.FIELDS,
                 this::submit));
     }
 
     private void submit(QueueMessage message, RunningProcess client, LocalConnection connection)
             throws IOException, InterruptedException, CommandException {
         RunMessages messages = admission.messages();
-        RunQuestion question = RunQuestion.of(message);
-        RunRequest request = question.toRequest(client, null);
-        GpuSearch search = new GpuSearch(question.query(), request.user(), messages.view());
-        if (!RunQuestion.isPath(message.text("file"))) {
-            throw CommandException.usage("The job file's path can have at most " + JobCommand.MAX_PATH_LENGTH
-                    + " printable characters. Set XDG_STATE_HOME to another directory.");
-        }
-        if (message.has("repeated") && repeatResponse(message, request.user(), connection)) {
+        Submission job = read(message, client);
+        Optional<Reply> earlier = message.has("repeated") ? earlierReply(job) : Optional.empty();
+        if (earlier.isPresent()) {
+            repeatResponse(earlier.get(), connection);
             return;
         }
-        String sweep = sweeps.of(message, request);
         if (slurm.slurm().isEngine()) {
-            connection.send(QueueProtocol.line("sweep " + sweep));
+            connection.send(QueueProtocol.line("sweep " + job.sweep));
         }
-        if (slurm.handOver(message, question, request, connection)) {
+        if (slurm.handOver(message, job.question, job.request, connection)) {
             return;
         }
         Admission.awaitStart(messages::isReady);
-        admission.check(question, request, search, false);
-        admission.warnOfSlurm(connection);
-        Runners.Choice choice = queue.runners.choose(
-                client,
-                request.user(),
-                message.has("private"),
-                message.text("port"),
-                message.has("time") || message.has("share"),
-                connection);
-        QueueEvent.Replaced replaced = reruns.replaced(message, request.user());
-        StoredRequest stored = new StoredRequest(
-                client.uid(),
-                choice.runner().client.process(),
-                question.search(),
-                question.end(),
-                PrintableText.clean(message.text("script"), JobCommand.MAX_PATH_LENGTH),
-                PrintableText.clean(message.text("checksum"), JobLabels.MAX_NAME),
-                Integer.toHexString(message.text("needs").hashCode()),
-                replaced == null ? 0 : replaced.number());
-        JobLabels labels = JobLabels.of(JobLabels.Starter.DETACHED, request.user(), request.name(), "", request.gpus())
-                .with(question.options())
-                .with(new JobLabels.Stored(
-                        question.search(), stored.runner() == null, message.text("rerun-of"), "", sweep));
-        GpuRequest gpus = new GpuRequest(
-                choice.runner().client,
-                labels.user(),
-                labels.name(),
-                request.gpus(),
-                queue.pauses.around(search, labels),
-                question.end(),
-                request.since(),
-                null);
-        JobCommand command = request.command().withFile(message.text("file"));
+        Runners.Choice choice = admit(job, client, connection);
+        QueueEvent.Replaced replaced = reruns.replaced(message, job.request.user());
+        QueueEvent.Submit event = toEvent(job, choice, rank(job), replaced);
         AtomicInteger outdated = new AtomicInteger();
-        Reply reply = queue.thread.call(call -> {
-            outdated.set(queue.countOutdatedBy(stored));
-            return new QueueEvent.Submit(
-                    call, gpus, labels, command, stored, question.waits() || replaced != null, replaced);
-        });
+        Reply reply = queue.thread.call(counting(event, outdated));
         if (replaced != null) {
             reruns.onReply(replaced, reply);
         }
         if (reply.outcome() != Outcome.DONE) {
             say(
                     connection,
-                    reply.outcome() == Outcome.NONE_FREE ? admission.details(question, request, search) : List.of());
+                    reply.outcome() == Outcome.NONE_FREE
+                            ? admission.details(job.question, job.request, job.search)
+                            : List.of());
             throw reply.numbers().isEmpty()
                     ? messages.refusal(reply.outcome())
                     : RerunService.unconfirmed(messages.id(reply.numbers().getFirst()));
         }
         long number = reply.numbers().getFirst();
         var _ = Admission.await(START_TIMEOUT, () -> !isQueued(number) || !queue.thread.isStarting(number));
-        say(connection, notes(stored, outdated.get(), question, isQueued(number) ? choice.obstacle() : ""));
-        say(
-                connection,
-                queue.pauses.of(labels.user(), sweep).stream()
-                        .filter(_ -> isQueued(number))
-                        .limit(1)
-                        .map(pause -> pause.explain(new TerminalTime(Instant.now(), question.zone())::format))
-                        .toList());
-        connection.send(acceptance(number, labels));
+        sendNotes(job, choice, outdated.get(), isQueued(number), connection);
+        connection.send(acceptance(choice.runner().client.process() == null) + messages.id(number));
     }
 
-    /** Returns whether an earlier submission of this job file is known. */
-    private boolean repeatResponse(QueueMessage message, String user, LocalConnection connection)
-            throws IOException, InterruptedException, CommandException {
-        Reply reply = NodeQueue.repeatReply(records, user, message.text("file"), message.has("replaces"))
-                .orElse(null);
-        if (reply == null) {
-            return false;
+    Submission read(QueueMessage message, RunningProcess client) throws CommandException, IOException {
+        RunQuestion question = RunQuestion.of(message);
+        RunRequest request = question.toRequest(client, null);
+        GpuSearch search = new GpuSearch(
+                question.query(), request.user(), admission.messages().view());
+        if (!RunQuestion.isPath(message.text("file"))) {
+            throw CommandException.usage("The job file's path can have at most " + JobCommand.MAX_PATH_LENGTH
+                    + " printable characters. Set XDG_STATE_HOME to another directory.");
         }
+        return new Submission(message, question, request, search, sweeps.of(message, request));
+    }
+
+    /** Empty unless an earlier submission of this job file is known. */
+    Optional<Reply> earlierReply(Submission job) {
+        return NodeQueue.repeatReply(
+                records, job.request.user(), job.message.text("file"), job.message.has("replaces"));
+    }
+
+    /** Refuses what this node can't run, and finds the job's runner. */
+    Runners.Choice admit(Submission job, RunningProcess client, LocalConnection connection)
+            throws IOException, InterruptedException, CommandException {
+        admission.check(job.question, job.request, job.search, false);
+        admission.warnOfSlurm(connection);
+        QueueMessage message = job.message;
+        return queue.runners.choose(
+                client,
+                job.request.user(),
+                message.has("private"),
+                message.text("port"),
+                message.has("time") || message.has("share"),
+                connection);
+    }
+
+    /** The job's {@link JobOptions#first}. Those of a grid get the same, and so keep their order. */
+    long rank(Submission job) {
+        long own = job.question.options().first();
+        if (own == 0 || !SweepIds.isOfGrid(job.sweep)) {
+            return own;
+        }
+        return records.select(other -> other.labels().sweep().equals(job.sweep)).stream()
+                .mapToLong(other -> other.labels().options().first())
+                .min()
+                .orElse(own);
+    }
+
+    QueueEvent.Submit toEvent(
+            Submission job, Runners.Choice choice, long rank, QueueEvent.@Nullable Replaced replaced) {
+        RunQuestion question = job.question;
+        RunRequest request = job.request;
+        StoredRequest stored = stored(job, choice, replaced == null ? 0 : replaced.number());
+        JobLabels labels = JobLabels.of(JobLabels.Starter.DETACHED, request.user(), request.name(), "", request.gpus())
+                .with(question.options().withFirst(rank))
+                .with(new JobLabels.Stored(
+                        question.search(), stored.runner() == null, job.message.text("rerun-of"), "", job.sweep));
+        GpuRequest gpus = new GpuRequest(
+                choice.runner().client,
+                labels.user(),
+                labels.name(),
+                request.gpus(),
+                queue.pauses.around(job.search, labels),
+                question.end(),
+                request.since(),
+                null);
+        JobCommand command =
+                request.command().withFile(job.message.text("file")).withSettings(job.message.text("settings"));
+        return new QueueEvent.Submit(0, gpus, labels, command, stored, question.waits() || replaced != null, replaced);
+    }
+
+    /** The event for a call. It also counts the queued jobs that have another version of its script. */
+    LongFunction<QueueEvent> counting(QueueEvent.Submit event, AtomicInteger outdated) {
+        return call -> {
+            outdated.set(queue.countOutdatedBy(Objects.requireNonNull(event.stored())));
+            return event.withCall(call);
+        };
+    }
+
+    private static StoredRequest stored(Submission job, Runners.Choice choice, long replaces) {
+        return new StoredRequest(
+                job.request.process().uid(),
+                choice.runner().client.process(),
+                job.question.search(),
+                job.question.end(),
+                PrintableText.clean(job.message.text("script"), JobCommand.MAX_PATH_LENGTH),
+                PrintableText.clean(job.message.text("checksum"), JobLabels.MAX_NAME),
+                Integer.toHexString(job.message.text("needs").hashCode()),
+                replaces);
+    }
+
+    void sendNotes(Submission job, Runners.Choice choice, int outdated, boolean isQueued, LocalConnection connection)
+            throws IOException {
+        say(connection, notes(stored(job, choice, 0), outdated, job.question, isQueued ? choice.obstacle() : ""));
+        if (isQueued) {
+            say(
+                    connection,
+                    queue.pauses.of(job.request.user(), job.sweep).stream()
+                            .limit(1)
+                            .map(pause -> pause.explain(new TerminalTime(Instant.now(), job.question.zone())::format))
+                            .toList());
+        }
+    }
+
+    private void repeatResponse(Reply reply, LocalConnection connection)
+            throws IOException, InterruptedException, CommandException {
         Admission.awaitStart(queue.messages::isReady);
         if (reply.outcome() != Outcome.DONE) {
             throw queue.messages.refusal(reply.outcome());
         }
         JobRecord job = Objects.requireNonNull(records.find(reply.numbers().getFirst()));
-        connection.send(acceptance(job.number(), job.labels()));
-        return true;
+        JobLabels.Stored stored = job.labels().stored();
+        connection.send(acceptance(stored != null && stored.survivesReboot())
+                + admission.messages().id(job.number()));
     }
 
     private boolean isQueued(long number) {
@@ -174,9 +237,8 @@ record SubmitService(
         }
     }
 
-    private String acceptance(long number, JobLabels labels) {
-        boolean isOfSystemd = labels.stored() != null && labels.stored().survivesReboot();
-        return "accepted " + (isOfSystemd ? "systemd " : "submitter ")
-                + admission.messages().id(number);
+    /** The start of the last line. */
+    static String acceptance(boolean isOfSystemd) {
+        return isOfSystemd ? "accepted systemd " : "accepted submitter ";
     }
 }

@@ -114,10 +114,16 @@ public final class SweepIds {
     private static boolean isContinuedBy(JobRecord job, String directory, String script, Instant now) {
         JobRecord.JobCommand command = job.command();
         return command != null
+                && !isOfGrid(job.labels().sweep())
                 && isRecent(job.submitted(), now)
                 && Objects.requireNonNull(job.labels().stored()).rerunOf().isEmpty()
                 && command.directory().equals(directory)
                 && script(command.words()).equals(script);
+    }
+
+    /** Whether {@code lib/run-sweep} has chosen this ID. */
+    static boolean isOfGrid(String sweep) {
+        return sweep.startsWith("p");
     }
 
     /** As typed, because two projects can both have a {@code train.py}. */

@@ -94,6 +94,13 @@ public enum TypedEnd {
         return possible.getFirst();
     }
 
+    /** The durations that {@link #FOR} reads, without its limits. */
+    public static Optional<Duration> duration(String text) {
+        String typed = FOR.settle(TypedText.syntax(text).toLowerCase(Locale.ROOT));
+        return TypedDuration.parse(text)
+                .or(() -> TypedDuration.parse(FOR_WORDS.matcher(typed).replaceFirst("")));
+    }
+
     /** Puts the word in front that the option stands for, where the text can be read that way. */
     private String settle(String typed) {
         Matcher days = SLURM_DAYS.matcher(typed);

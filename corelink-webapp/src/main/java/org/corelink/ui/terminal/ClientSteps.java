@@ -126,6 +126,43 @@ public final class ClientSteps {
                         isJson ? "json" : "text"));
     }
 
+    /** Tells {@code lib/log-table} a job's {@code label}, its {@code file} on this node, or that it's a {@code single} one. */
+    public ClientSteps addToLogTable(String kind, String key, String value) {
+        return add("log-job", Stream.of(kind, key, value));
+    }
+
+    /** The table includes this node's {@code own} jobs, or the {@code singles}. */
+    public ClientSteps addLogSource(String kind, List<String> keys) {
+        return add("log-source", Stream.concat(Stream.of(kind), keys.stream()));
+    }
+
+    /** The same for the jobs of another node. */
+    public ClientSteps addLogSource(NodeView node, List<String> keys) throws CommandException {
+        return add(
+                "log-source",
+                Stream.concat(Stream.of("node", SshTarget.require(node), SshTarget.address(node)), keys.stream()));
+    }
+
+    /** {@code lines} is as for {@link #log}. */
+    public ClientSteps printLogTable(String format, String lines, boolean follows) {
+        return add("log-table", Stream.of(format, lines, follows ? "yes" : ""));
+    }
+
+    /** Prints the first field once {@code lib/job-edit} has succeeded with the others. */
+    public ClientSteps edit(List<?> fields) {
+        return add("edit", fields.stream());
+    }
+
+    /** Prints the report once Slurm has accepted the change. An empty time keeps the limit. */
+    public ClientSteps editInSlurm(String id, boolean goesFirst, String time, String report) {
+        return add("slurm-edit", Stream.of(report, id, goesFirst ? "yes" : "", time));
+    }
+
+    /** Prints the label and the command in a job file, or else the fallback. */
+    public ClientSteps printCommand(String file, String label, String fallback) {
+        return add("command", Stream.of(file, label, fallback));
+    }
+
     /** The reruns that follow get these {@code --OPTION=VALUE}. */
     public ClientSteps change(List<String> options) {
         return options.isEmpty() ? this : add("change", options.stream());

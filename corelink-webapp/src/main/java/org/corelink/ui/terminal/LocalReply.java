@@ -29,6 +29,9 @@ public record LocalReply(int exitCode, String output, String error) {
     /** The output has {@link ClientSteps}. */
     static final int STEPS = 107;
 
+    /** Asks for the {@linkplain LocalRequest#submissions submissions} that the client has offered. */
+    public static final LocalReply NEEDS_SUBMISSIONS = new LocalReply(108, "", "");
+
     private static final int MAX_LINE = 4_000;
 
     /** Whether the command has run. If not, another way to the server may still work. */

@@ -39,6 +39,7 @@ final class QueueLedger {
 
         List<Gpu> gpus = List.of();
         int share = 1;
+        long first;
         boolean hasStarted;
         boolean isCancelled;
         /** Its submission was refused, and its file is gone. */
@@ -145,7 +146,9 @@ final class QueueLedger {
                     other.user().equals(started.request.user())
                             ? other.client().isCommand()
                                     || started.request.client().isCommand()
-                                    || !isLater(started, passed)
+                                    || (started.first == passed.first
+                                            ? !isLater(started, passed)
+                                            : started.first > passed.first || passed.number == 0)
                             : held(started.request.user()) - 1 <= held(other.user()),
                     "5: %s has passed %s",
                     started.name,

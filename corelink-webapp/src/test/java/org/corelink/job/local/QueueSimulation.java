@@ -85,6 +85,9 @@ final class QueueSimulation {
     /** Whether a reservation and a lost GPU outlast the faults. */
     private final boolean hasLastingObstacles;
 
+    /** Decides which jobs go first; null if none does. The other choices of a seed don't depend on it. */
+    private final @Nullable Random urgency;
+
     private final Consumer<Supplier<String>> trace;
     private final SimulatedHost host = new SimulatedHost();
     private final SimulatedDisk disk;
@@ -118,6 +121,7 @@ final class QueueSimulation {
         speed = 1 + Math.floorMod(seed, 3);
         hasSharing = seed % 5 >= 3;
         hasLastingObstacles = seed % 2 == 1;
+        urgency = seed % 7 == 6 ? new Random(seed) : null;
         disk = new SimulatedDisk(random);
         startServer();
     }
@@ -429,6 +433,7 @@ final class QueueSimulation {
                 pick(DIRECTORIES).orElseThrow());
         ledger.jobs.add(job);
         job.original = original;
+        job.first = urgency != null && urgency.nextInt(4) == 0 ? ledger.jobs.size() : 0;
         job.share = hasSharing && hasFaults && !client.isCommand() && job.request.count() == 1
                 ? pick(List.of(1, 2, 3, 3, 3, 3)).orElseThrow()
                 : 1;
@@ -479,7 +484,7 @@ final class QueueSimulation {
                         job.name,
                         "",
                         request.count())
-                .with(new JobOptions(null, job.share));
+                .with(new JobOptions(null, job.share, job.first));
         calls.put(++lastCall, onReply);
         apply(new QueueEvent.Submit(
                 lastCall,

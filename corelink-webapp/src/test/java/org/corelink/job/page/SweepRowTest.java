@@ -23,6 +23,7 @@ import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.SweepName;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
@@ -100,6 +101,57 @@ class SweepRowTest {
                 .allSatisfy(cause -> assertThat(search(sweep.search() + " " + cause.search()))
                         .hasSize((int) cause.count()));
         assertThat(SweepRow.killCommand(sweep.queued())).isEqualTo("corelink kill ws1/1");
+    }
+
+    @Test
+    void questionBeforeACancellationNamesEachOddJob() {
+        assertThat(SweepName.ofEach(List.of("a-final", "lr-1", "lr-2", "thesis")))
+                .isEqualTo("a-final, lr-*, thesis");
+    }
+
+    @Test
+    void timeLeftNeedsThreeSuccessesAndARunningJob() {
+        addQueued("anna", "train.py", "train.py");
+        addTimed(600, 300);
+        addTimed(500, 200);
+        addTimed(100, null);
+        assertThat(sweeps().getFirst().timeLeft(NOW)).isEmpty();
+
+        addTimed(400, 100);
+
+        assertThat(sweeps().getFirst().timeLeft(NOW)).isEqualTo("about 14 min left");
+        assertThat(sweeps().getFirst().elapsed(NOW)).isEqualTo("10 min");
+        assertThat(sweeps().getFirst().timeLeft(NOW.plusSeconds(600)))
+                .as("with a job that takes twice as long")
+                .isEmpty();
+    }
+
+    /** A job that has started, and maybe succeeded, so many seconds ago. */
+    private void addTimed(int startAge, @Nullable Integer endAge) {
+        Instant start = NOW.minusSeconds(startAge);
+        JobLabels labels = JobLabels.of(Starter.DETACHED, "anna", "train.py", "", 1)
+                .with(new JobLabels.Stored("", true, "", "", "a1"));
+        JobRecord job = new JobRecord(
+                ++number,
+                labels,
+                start,
+                start,
+                List.of(JobRecord.GpuUse.unused(0)),
+                JobRecord.Processes.NONE,
+                null,
+                JobSummary.UNKNOWN,
+                null);
+        if (endAge != null) {
+            Instant end = NOW.minusSeconds(endAge);
+            job = job.ended(new JobResult(
+                    JobState.FINISHED,
+                    JobResult.Cause.EXIT,
+                    new ExitReason.Code(0),
+                    JobResult.Source.KERNEL,
+                    end,
+                    end));
+        }
+        records.put(job);
     }
 
     @Test

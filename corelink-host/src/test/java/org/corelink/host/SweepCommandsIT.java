@@ -1,0 +1,177 @@
+package org.corelink.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.host.QueueHost.ANNA;
+import static org.corelink.host.QueueHost.BEN;
+import static org.corelink.testing.Eventually.eventually;
+
+import java.util.List;
+import org.corelink.testing.NeedsPrograms;
+import org.corelink.testing.NeedsRoot;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code run --param}, {@code logs} for several jobs, {@code --first} and {@code edit}, on one node. */
+@NeedsRoot
+@NeedsPrograms("gcc")
+class SweepCommandsIT extends SharedQueueHost {
+    /** The lines of a script of anna's that succeeds. */
+    private List<String> lines(String script) throws Exception {
+        String output = node.as(ANNA, script);
+        assertThat(output).endsWith("\n0");
+        return output.substring(0, output.length() - 2).lines().toList();
+    }
+
+    private List<String> sweep(String arguments) throws Exception {
+        return lines("corelink run -d " + arguments + " 2>errors");
+    }
+
+    @Test
+    void gridIsOneSweepWhoseResultsAreOneTable() throws Exception {
+        String holder = node.hold(BEN);
+        List<String> ids = sweep("--param lr=1e-4,1 --param seed=1..2 --param epochs=3 S={seed}"
+                + " sh -c 'echo start {epochs}; printf \"1%%\\r2%%\\rloss {lr}/$S\"; [ {lr}$S != 12 ]'");
+        String command = lines("sed -n 's/.*results: //p' errors").getFirst();
+        String later = node.submit(ANNA, "sh -c true");
+        assertThat(lines(command)).hasSize(4).allMatch(line -> line.contains("  queued #"));
+
+        node.as("0", "corelink kill " + holder);
+        assertThat(lines("corelink logs --all -f sweep:" + ids.getFirst())).hasSize(8);
+
+        assertThat(lines(command))
+                .map(line -> line.replaceAll(" +", " "))
+                .containsExactly(
+                        ids.get(0) + " lr=1e-4 seed=1 succeeded loss 1e-4/1",
+                        ids.get(1) + " lr=1e-4 seed=2 succeeded loss 1e-4/2",
+                        ids.get(2) + " lr=1 seed=1 succeeded loss 1/1",
+                        ids.get(3) + " lr=1 seed=2 failed loss 1/2");
+        assertThat(lines("corelink logs --json --tail 1 " + ids.get(3) + " " + later)
+                        .getFirst())
+                .isEqualTo("{\"shortId\":\"" + ids.get(3)
+                        + "\",\"name\":\"sh\",\"settings\":\"lr=1"
+                        + " seed=2\",\"state\":\"failed\",\"line\":\"loss 1/2\"}");
+        assertThat(node.as("0", "corelink jobs -q args:seed=2 sweep:" + ids.getFirst())
+                        .lines())
+                .containsExactlyInAnyOrder(ids.get(1), ids.get(3), "0");
+        assertThat(node.as(BEN, "corelink logs " + ids.get(0) + " " + ids.get(1)))
+                .contains("another user's job")
+                .endsWith("\n1");
+    }
+
+    @Test
+    void missingLogCostsNoOtherRow() throws Exception {
+        List<String> ids = sweep("--param n=1..3 --output part-{n} echo result {n}");
+
+        assertThat(node.as(
+                        ANNA,
+                        "corelink wait " + String.join(" ", ids) + "; rm part-2; corelink logs "
+                                + String.join(" ", ids)))
+                .contains("result 1", "Can't read the log", "result 3")
+                .endsWith("\n1");
+    }
+
+    @Test
+    void sweepThatTheQueueCannotTakeLeavesNothing() throws Exception {
+        String files = "find .local -type f 2>/dev/null | wc -l";
+        List<String> before = lines(files);
+
+        assertThat(node.as(ANNA, "corelink run -d --param n=1..2001 echo {n}"))
+                .contains("2,001 jobs", "Nothing was submitted")
+                .endsWith("\n2");
+        assertThat(lines(files)).isEqualTo(before);
+    }
+
+    /** With {@code --node}, the jobs are submitted one by one. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--node localhost"})
+    void interruptedSweepHasPrintedExactlyItsJobs(String options) throws Exception {
+        node.hold(BEN);
+        String user = options.isEmpty() ? ANNA : "0";
+
+        String output = node.as(
+                user,
+                "rm -f ids; set -m; corelink run -d " + options + " --param n=1..1900 echo {n} >ids & set +m;"
+                        + " until [ -s ids ]; do sleep 0.01; done; kill -INT -$!; wait $!");
+
+        List<String> printed = node.as(user, "cat ids")
+                .lines()
+                .filter(line -> line.contains("/"))
+                .toList();
+        assertThat(output)
+                .contains("Submitted " + printed.size() + " of 1900 jobs", "missing")
+                .endsWith("\n130");
+        assertThat(node.as("0", "corelink jobs -q queued").lines().filter(line -> line.contains("/")))
+                .containsExactlyInAnyOrderElementsOf(printed);
+    }
+
+    @Test
+    void firstGoesAheadOfItsOwnersJobs() throws Exception {
+        String holder = node.hold(BEN);
+        List<String> ids = sweep("--param n=1..3 sh -c 'echo {n} >>order'");
+        String urgent = node.submit(ANNA, "--first sh -c 'echo urgent >>order'");
+        assertThat(node.as(ANNA, "timeout 2 corelink run true"))
+                .contains("4 of your own jobs are ahead", "corelink edit ");
+        assertThat(node.as(BEN, "corelink edit --first " + ids.get(2))).endsWith("\n1");
+        lines("corelink edit " + ids.get(2) + " --first");
+        String again =
+                lines("corelink rerun --first " + ids.get(1) + " 2>/dev/null").getFirst();
+
+        node.as("0", "corelink kill " + holder);
+
+        assertThat(lines("corelink wait " + String.join(" ", ids.get(0), ids.get(2), urgent, again)
+                        + " >/dev/null; cat order"))
+                .containsExactly("2", "3", "urgent", "1");
+    }
+
+    @Test
+    void limitOfARunningJobCanBeRaisedRemovedAndAdded() throws Exception {
+        String id = node.submit(ANNA, "--time 6s sleep 1000");
+        eventually(() ->
+                assertThat(node.as(ANNA, "corelink edit " + id + " --time 1h")).endsWith("\n0"));
+        assertThat(node.field(id, "timeLimitSeconds")).isEqualTo("3600");
+        lines("sleep 8; corelink edit " + id + " --time none");
+        assertThat(node.field(id, "state")).isEqualTo("running");
+        assertThat(node.as(ANNA, "corelink edit " + id + " --time 2s"))
+                .contains("already run")
+                .endsWith("\n1");
+
+        lines("corelink edit " + id + " --time $(($(ps -o etimes= -p $(pgrep -nxu " + ANNA + " sleep)) + 5))s");
+
+        assertThat(node.as(ANNA, "corelink wait " + id + "; corelink logs " + id))
+                .contains("time limit", "has reached its time limit");
+        assertThat(node.field(id, "resultCause")).isEqualTo("time-limit");
+    }
+
+    @Test
+    void queuedJobStartsWithItsChangedLimit() throws Exception {
+        String holder = node.hold(BEN);
+        String limited = node.submit(ANNA, "sleep 1000");
+        String freed = node.submit(ANNA, "--time 1s sleep 4");
+        lines("corelink edit --time 1s " + limited + " && corelink edit --time none " + freed);
+
+        node.as("0", "corelink kill " + holder);
+
+        assertThat(node.as(ANNA, "corelink wait " + limited)).contains("time limit");
+        assertThat(node.as(ANNA, "corelink wait " + freed)).endsWith("\n0");
+    }
+
+    @Test
+    void detailsHaveAllOfALongCommand() throws Exception {
+        String id = node.submit("0", "TOKEN=secret echo --option-{1..90} \"it's\" last");
+
+        assertThat(node.as("0", "corelink jobs --long " + id))
+                .contains("Command    echo --option-1 ", "--option-90 'it'\\''s' last\nDirectory")
+                .doesNotContain("secret");
+    }
+
+    @Test
+    void sharedJobAllocatesOnDemandUnlessItsUserSaysOtherwise() throws Exception {
+        String print = " sh -c 'echo $XLA_PYTHON_CLIENT_PREALLOCATE/$TF_FORCE_GPU_ALLOW_GROWTH'";
+        String script = "for id in $(corelink run -d --share 2" + print
+                + "; XLA_PYTHON_CLIENT_PREALLOCATE=true corelink run -d --share 2 TF_FORCE_GPU_ALLOW_GROWTH=false"
+                + print + "; corelink run -d" + print + "); do corelink wait $id >/dev/null; corelink logs $id; done";
+
+        assertThat(lines(script)).containsExactly("false/true", "true/false", "/");
+    }
+}

@@ -1,0 +1,116 @@
+package org.corelink.host;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.corelink.host.release.Shell;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The jobs that {@code run --param} makes, as {@code --dry-run} prints them. No server has the port that it names. */
+class SweepGridTest {
+    private static final Path RUN = Path.of("src/main/image/lib/run").toAbsolutePath();
+
+    @TempDir
+    private Path directory;
+
+    /** The output with its errors, and the exit code. */
+    private String dryRun(String arguments) throws IOException, InterruptedException {
+        return Shell.run(List.of(
+                "bash",
+                "-c",
+                "cd \"$1\"; \"$0\" run --port 1 -d --dry-run " + arguments,
+                RUN.toString(),
+                directory.toString()));
+    }
+
+    private List<String> commands(String arguments) throws IOException, InterruptedException {
+        String output = dryRun(arguments);
+        assertThat(output).endsWith("\n0");
+        return output.lines().takeWhile(line -> !line.startsWith("corelink: ")).toList();
+    }
+
+    @Test
+    void lastParameterChangesFastest() throws Exception {
+        assertThat(commands("--param lr=1e-4,3e-4 --param=seed=1..2 SEED={seed} echo --lr={lr} {lr}/{seed}"))
+                .containsExactly(
+                        "SEED=1 echo --lr=1e-4 1e-4/1",
+                        "SEED=2 echo --lr=1e-4 1e-4/2",
+                        "SEED=1 echo --lr=3e-4 3e-4/1",
+                        "SEED=2 echo --lr=3e-4 3e-4/2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        3..1           | 3 2 1
+        -1..1          | -1 0 1
+        08..10         | 08 09 10
+        1..2,7         | 1 2 7
+        a, b           | a b
+        ../a,b..c,a=b  | ../a b..c a=b
+        """)
+    void valuesAreListsAndRanges(String typed, String values) throws Exception {
+        assertThat(String.join(" ", commands("--param 'x=" + typed + "' echo {x}"))
+                        .replace("echo ", ""))
+                .isEqualTo(values);
+    }
+
+    @Test
+    void valuesAndOtherBracesStayText() throws Exception {
+        Files.writeString(directory.resolve("values"), "{b} $(touch ran) * & \\1 it's, %s\n");
+
+        assertThat(commands("--param a=@values --param b=2 echo {a} '${b} {c} {} {{b}} {b'"))
+                .containsExactly("echo '{b} $(touch ran) * & \\1 it'\\''s, %s' '${b} {c} {} {2} {b'");
+        assertThat(directory.resolve("ran")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a\nb c", "\uFEFFa\r\n\r\nb c\r\n", "a\rb c\r", "\n a\t\n  \nb c \n\n"})
+    void fileIsReadAsPeopleSaveIt(String text) throws Exception {
+        Files.writeString(directory.resolve("my values"), text);
+
+        assertThat(commands("--param 'x=@my values' echo {x}")).containsExactly("echo a", "echo 'b c'");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        --param x=1 echo                                  | 2   | Nothing uses the parameter x
+        --param x=1 echo '${x}'                           | 2   | without a dollar sign
+        --param x= echo {x}                               | 2   | empty value
+        --param x=1,,2 echo {x}                           | 2   | empty value
+        --param x=1, 2 echo {x}                           | 2   | without spaces
+        --param x=1 --param x=2 echo {x}                  | 2   | given twice
+        --param 1,2 echo                                  | 2   | takes a name and its values
+        --param x=0.1..0.5 echo {x}                       | 2   | isn't a range of two integers
+        --param x={1..3} echo {x}                         | 2   | without braces
+        --param x=1,2 y=3,4 echo {x} {y}                  | 2   | Put --param in front of each
+        --param x=1..999999999999 echo {x}                | 2   | up to 10,000 jobs
+        --param x=1..101 --param y=1..100 echo {x}{y}     | 2   | up to 10,000 jobs
+        --param x=@missing echo {x}                       | 2   | Can't read the values of x
+        --param x=@/dev/null echo {x}                     | 2   | has no values
+        --param x=@utf16 echo {x}                         | 2   | isn't UTF-8
+        --param x=@<(yes) echo {x}                        | 2   | limit of 1 MiB
+        --param x=1,123456789 --name {x}{x}{x}{x}{x} echo | 2   | x=123456789
+        --param x=.,gone --output {x}/log echo            | 1   | Can't write the log gone/log
+        --param x=echo,ehco {x}                           | 127 | Command not found: 'ehco'
+        --param x=1 --no-wait echo {x}                    | 2   | --no-wait can't be used
+        """)
+    void invalidSweepIsRefusedAsAWhole(String arguments, int code, String message) throws Exception {
+        Files.writeString(directory.resolve("utf16"), "a\r\nb\r\n", StandardCharsets.UTF_16);
+
+        assertThat(dryRun(arguments)).startsWith("corelink: ").contains(message).endsWith("\n" + code);
+    }
+
+    @Test
+    void variablesThatOnlyLookLikeParametersAreKept() throws Exception {
+        assertThat(commands("--param x=1 x={x} GPUS=0,1 echo '${GPUS}'"))
+                .containsExactly("x=1 GPUS=0,1 echo '${GPUS}'");
+    }
+}

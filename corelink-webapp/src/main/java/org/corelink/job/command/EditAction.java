@@ -1,0 +1,147 @@
+package org.corelink.job.command;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.corelink.job.JobChange;
+import org.corelink.job.JobRecord;
+import org.corelink.job.reservation.ReservationSyntax;
+import org.corelink.node.linux.RunningProcess;
+import org.corelink.shared.Impure;
+import org.corelink.shared.JsonFields;
+import org.corelink.shared.text.TypedDuration;
+import org.corelink.ui.terminal.ClientSteps;
+import org.corelink.ui.terminal.CommandArguments;
+import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.CommandSyntax;
+import org.corelink.ui.terminal.LocalReply;
+
+/** One call of {@code corelink edit}. If a named job of this node can't be changed, nothing happens. */
+@Impure
+public record EditAction(JobLookup jobs, CommandArguments arguments, Supplier<Map<Long, RunningProcess>> processes) {
+    public LocalReply run() throws CommandException {
+        JobChange change = change();
+        if (!JobLookup.areIds(arguments.words())) {
+            throw CommandException.usage(
+                    "Name the jobs by their IDs, such as 17 or ws2/17. To list yours: corelink jobs mine");
+        }
+        if (!jobs.isClientCurrent()) {
+            throw JobLookup.outdatedClient();
+        }
+        List<JobId> ids = arguments.has(CommandSyntax.FORWARDED)
+                ? jobs.forwarded(arguments.words())
+                : jobs.locate(jobs.resolveExactly(arguments.words()));
+        Map<JobId, JobRecord> records = jobs.records(ids);
+        ClientSteps steps = new ClientSteps();
+        List<JobId> elsewhere = new ArrayList<>();
+        for (JobId id : ids) {
+            JobRecord record = records.get(id);
+            if (id.isInSlurm() || (record != null && record.labels().isSlurmJob())) {
+                String slurmJob = id.isInSlurm()
+                        ? id.slurmJob()
+                        : Objects.requireNonNull(record).labels().slurmJob();
+                steps.editInSlurm(
+                        slurmJob, change.first() != 0, slurmTime(change), report("slurm/" + slurmJob, change));
+            } else if (jobs.isHere(id)) {
+                edit(id, record == null ? jobs.require(id) : record, change, steps);
+            } else {
+                elsewhere.add(id);
+            }
+        }
+        jobs.forward(elsewhere, JobSyntax.EDIT, some -> passOn(some, change), steps);
+        return steps.reply();
+    }
+
+    private JobChange change() throws CommandException {
+        String time = arguments.get(ReservationSyntax.TIME).orElse("");
+        boolean goesFirst = arguments.has(ReservationSyntax.FIRST);
+        if (!goesFirst && time.isEmpty()) {
+            throw CommandException.usage("Add --first, or a time limit such as --time 12h. To change a job's arguments"
+                    + " or GPUs, submit it again: corelink rerun ID --args ...");
+        }
+        try {
+            return JobChange.parse(goesFirst ? jobs.now().toEpochMilli() : 0, time);
+        } catch (IllegalArgumentException e) {
+            throw CommandException.usage(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void edit(JobId job, JobRecord record, JobChange change, ClientSteps steps) throws CommandException {
+        String id = jobs.name(job);
+        require(
+                record.labels().user().equals(jobs.caller().user()),
+                id + " is another user's job. Only its owner can change it, without sudo.");
+        require(record.labels().starter().isRun(), id + " wasn't started with corelink run, so it can't be changed.");
+        require(!record.isOver(), id + " is over. To submit it again: corelink rerun " + id);
+        List<Object> fields =
+                new ArrayList<>(List.of(report(id, change), job.number(), id, change.first(), change.timeText()));
+        if (!record.isQueued()) {
+            require(change.first() == 0, id + " is already running, so it can't go first.");
+            RunningProcess process = processes.get().get(job.number());
+            require(process != null, id + " is ending, so it can't be changed.");
+            fields.add(Objects.requireNonNull(process).pid() + "." + process.start());
+            fields.add(secondsLeft(id, record, change));
+            fields.add(record.labels().options().timeLimit() == null ? "" : "yes");
+            fields.add(Objects.requireNonNull(record.command()).log());
+        }
+        steps.edit(fields);
+    }
+
+    /** Empty for no limit. */
+    private String secondsLeft(String id, JobRecord record, JobChange change) throws CommandException {
+        Duration runtime = Duration.between(record.begin(), jobs.now());
+        Duration old = record.labels().options().timeLimit();
+        require(old == null || runtime.compareTo(old) < 0, id + " has already reached its time limit, and is ending.");
+        Duration limit = change.timeLimit();
+        if (limit == null) {
+            return "";
+        }
+        require(
+                limit.compareTo(runtime) > 0,
+                id + " has already run for longer than that, and a limit counts from its start. Use a longer one, or"
+                        + " stop it now: corelink kill " + id);
+        return Long.toString(limit.minus(runtime).toSeconds() + 1);
+    }
+
+    private static void require(boolean isPossible, String message) throws CommandException {
+        if (!isPossible) {
+            throw new CommandException(CommandException.FAILED, message);
+        }
+    }
+
+    /** What the client prints once the change is stored. */
+    private String report(String id, JobChange change) {
+        if (arguments.has(CommandSyntax.JSON)) {
+            return JsonFields.toText(json -> json.text("shortId", id));
+        }
+        List<String> parts = new ArrayList<>();
+        if (change.first() != 0) {
+            parts.add("is ahead of your other queued jobs");
+        }
+        Duration limit = change.timeLimit();
+        if (change.setsTimeLimit()) {
+            parts.add(limit == null ? "has no time limit" : "has a time limit of " + TypedDuration.text(limit));
+        }
+        return id + " " + String.join(", and ", parts) + ".";
+    }
+
+    private static String slurmTime(JobChange change) {
+        Duration limit = change.timeLimit();
+        if (limit == null) {
+            return change.setsTimeLimit() ? "UNLIMITED" : "";
+        }
+        return "0:" + limit.toSeconds();
+    }
+
+    private List<String> passOn(List<JobId> ids, JobChange change) {
+        List<String> passed = new ArrayList<>(
+                JobSyntax.arguments(arguments, List.of(ReservationSyntax.FIRST, CommandSyntax.JSON), ids));
+        if (change.setsTimeLimit()) {
+            passed.add(ReservationSyntax.TIME.name() + "=" + change.timeText());
+        }
+        return passed;
+    }
+}
