@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2016,SC2034
-# The queues of benchmark-queue and benchmark-submit, and what they use. Everything is in a temporary directory, which is also the current one.
+# The queues of the benchmarks, and what they use. Everything is in a temporary directory, which is also the current one.
 
 readonly QUEUES=(CoreLink pueue Slurm task-spooler)
 declare -A daemons
