@@ -237,7 +237,7 @@ class CommandAgreementIT {
         Shell.run(
                 "bash",
                 "-c",
-                "mkdir -p $1/lib && cp -r $0/bin $1 && cp $0/lib/{local,run*,job-*,queue,ssh,steps} $1/lib",
+                "mkdir -p $1/lib && cp -r $0/bin $1 && cp $0/lib/{local,run*,job-*,queue,ssh,steps,sweep-*} $1/lib",
                 image.toString(),
                 scripts.toString());
         for (String line : List.of(
@@ -269,14 +269,20 @@ class CommandAgreementIT {
                                 "NODE",
                                 "any",
                                 "WHICH",
-                                "none")
+                                "none",
+                                "NAME=VALUES",
+                                "n=1")
                         .getOrDefault(option.label(), "");
                 eventually(() -> assertThat(Shell.run(host.in(List.of(
                                 "bash",
                                 "-c",
                                 "XDG_STATE_HOME=" + folder + " " + scripts + "/bin/corelink run "
-                                        + (List.of("--output", "--json").contains(name) ? "-d " : "") + name + " "
-                                        + value + " true"))))
+                                        + (List.of("--output", "--json", "--param", "--dry-run")
+                                                        .contains(name)
+                                                ? "-d "
+                                                : "")
+                                        + name + " "
+                                        + value + " true {n}"))))
                         .as(name)
                         .endsWith("\n0"));
             }

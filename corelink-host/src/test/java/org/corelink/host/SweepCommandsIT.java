@@ -51,9 +51,8 @@ class SweepCommandsIT extends SharedQueueHost {
                 .isEqualTo("{\"shortId\":\"" + ids.get(3)
                         + "\",\"name\":\"sh\",\"settings\":\"lr=1"
                         + " seed=2\",\"state\":\"failed\",\"line\":\"loss 1/2\"}");
-        assertThat(node.as("0", "corelink jobs -q args:seed=2 sweep:" + ids.getFirst())
-                        .lines())
-                .containsExactlyInAnyOrder(ids.get(1), ids.get(3), "0");
+        assertThat(lines("corelink logs --all --tail 1 args:seed=2 sweep:" + ids.getFirst() + " | cut -d ' ' -f 1"))
+                .containsExactly(ids.get(1), ids.get(3));
         assertThat(node.as(BEN, "corelink logs " + ids.get(0) + " " + ids.get(1)))
                 .contains("another user's job")
                 .endsWith("\n1");
