@@ -5,6 +5,8 @@ import math
 import os
 import time
 
+SAMPLES = 2048
+
 
 def train_step(step: int, lr: float, batch: int) -> float:
     if batch > 256:
@@ -17,13 +19,14 @@ def train_step(step: int, lr: float, batch: int) -> float:
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--lr", type=float, default=1e-4)
-    parser.add_argument("--batch", type=int, default=64)
-    parser.add_argument("--steps", type=int, default=10, help="one per second")
+    parser.add_argument("--batch", type=int, default=256)
+    parser.add_argument("--steps", type=int, help="one per second; by default, one epoch")
     args = parser.parse_args()
+    steps = args.steps or math.ceil(SAMPLES / args.batch)
     print(f"Training on pretend GPU {os.environ.get('CUDA_VISIBLE_DEVICES', 'none')}", flush=True)
-    for step in range(1, args.steps + 1):
+    for step in range(1, steps + 1):
         time.sleep(1)
-        print(f"step {step}/{args.steps}  loss {train_step(step, args.lr, args.batch):.3f}", flush=True)
+        print(f"step {step}/{steps}  loss {train_step(step, args.lr, args.batch):.3f}", flush=True)
 
 
 if __name__ == "__main__":

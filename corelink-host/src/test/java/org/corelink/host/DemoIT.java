@@ -157,7 +157,7 @@ class DemoIT {
         String welcome = startInTerminal("./corelink demo");
         Process demo = terminals.getLast();
         eventually(() ->
-                assertThat(piped("./corelink jobs -q mine failed").lines()).contains("demo/2", "demo/3"));
+                assertThat(piped("./corelink jobs -q mine failed").lines()).contains("demo/2", "demo/6"));
 
         StringBuilder shown = new StringBuilder();
         for (String line :
@@ -166,7 +166,13 @@ class DemoIT {
         }
         assertThat(shown)
                 .contains(
-                        "Pretend GPU", "demo/21", "demo/23", "out of GPU memory", "ValueError: loss is NaN", "demo/24");
+                        "Pretend GPU",
+                        "demo/21",
+                        "demo/23",
+                        "lr=3e-4",
+                        "out of GPU memory",
+                        "ValueError: loss is NaN",
+                        "demo/24");
         assertThat(suggestions(welcome)).hasSize(3).noneMatch(line -> line.contains("--port"));
         for (String line : suggestions(welcome)) {
             assertThat(typeAndWait(line)).isNotBlank();
@@ -237,14 +243,14 @@ class DemoIT {
             assertThat(piped("cd /; " + browser.texts("#command-read").getFirst()))
                     .contains("loss is NaN");
 
-            for (String search : List.of("demo/2", "failed+batch-64", "sweep:demo/20+ValueError")) {
+            for (String search : List.of("demo/2", "failed+batch-256", "sweep:demo/20+ValueError")) {
                 browser.open(link.group(1) + "find?q=" + search);
                 assertThat(browser.source()).as(search).contains("demo/2, " + USER + ", failed");
             }
 
             browser.open(link.group(1) + "jobs?state=queued");
             browser.click("tr:has([data-row$='-20']) .cancel-job");
-            browser.awaitText("#cancel-result", "Cancelled lr-3e-4-batch-32 (demo/20).");
+            browser.awaitText("#cancel-result", "Cancelled lr-3e-4-batch-4 (demo/20).");
             assertThat(browser.texts("#tabs [aria-current=page]"))
                     .singleElement()
                     .asString()

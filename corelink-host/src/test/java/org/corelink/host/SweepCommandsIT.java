@@ -5,11 +5,14 @@ import static org.corelink.host.QueueHost.ANNA;
 import static org.corelink.host.QueueHost.BEN;
 import static org.corelink.testing.Eventually.eventually;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code run --param}, {@code logs} for several jobs, {@code --first} and {@code edit}, on one node. */
@@ -18,7 +21,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SweepCommandsIT extends SharedQueueHost {
     /** The lines of a script of anna's that succeeds. */
     private List<String> lines(String script) throws Exception {
-        String output = node.as(ANNA, script);
+        return lines(ANNA, script);
+    }
+
+    private List<String> lines(String user, String script) throws Exception {
+        String output = node.as(user, script);
         assertThat(output).endsWith("\n0");
         return output.substring(0, output.length() - 2).lines().toList();
     }
@@ -145,7 +152,7 @@ class SweepCommandsIT extends SharedQueueHost {
     @Test
     void queuedJobStartsWithItsChangedLimit() throws Exception {
         String holder = node.hold(BEN);
-        String limited = node.submit(ANNA, "sleep 1000");
+        String limited = node.submit(ANNA, "--name slow sh -c 'echo step 1; exec sleep 1000'");
         String freed = node.submit(ANNA, "--time 1s sleep 4");
         lines("corelink edit --time 1s " + limited + " && corelink edit --time none " + freed);
 
@@ -153,6 +160,15 @@ class SweepCommandsIT extends SharedQueueHost {
 
         assertThat(node.as(ANNA, "corelink wait " + limited)).contains("time limit");
         assertThat(node.as(ANNA, "corelink wait " + freed)).endsWith("\n0");
+
+        assertThat(node.as(ANNA, "corelink edit --time +1h " + freed)).contains("Leave out the +");
+        assertThat(node.as(ANNA, "corelink rerun --yes failed slow")).contains("corelink rerun 'cause:time-limit slow'");
+        List<String> again = lines("corelink rerun " + limited + " " + freed);
+        assertThat(node.field(again.get(0), "timeLimitSeconds")).isEqualTo("1");
+        assertThat(node.as(ANNA, "corelink wait " + again.get(1))).endsWith("\n0");
+        assertThat(node.as(ANNA, "corelink logs --tail 1 " + limited + " " + freed))
+                .contains("step 1", "--tail 1 " + String.join(",", again))
+                .doesNotContain("time limit");
     }
 
     @Test
@@ -162,6 +178,57 @@ class SweepCommandsIT extends SharedQueueHost {
         assertThat(node.as("0", "corelink jobs --long " + id))
                 .contains("Command    echo --option-1 ", "--option-90 'it'\\''s' last\nDirectory")
                 .doesNotContain("secret");
+    }
+
+    @Test
+    void foregroundJobHasItsLongCommandAndGetsALimit() throws Exception {
+        String output = node.as("0", """
+            corelink run --name attached sh -c 'echo $CORELINK_JOB_ID >id; exec sleep 1000' --option-{1..90} last &
+            until [ -s id ] && corelink jobs -q running | grep -q .; do sleep 0.1; done
+            corelink jobs --long $(<id)
+            corelink edit $(<id) --time $(($(ps -o etimes= -p $!) + 4))s
+            wait $!
+            """);
+        assertThat(output).contains("--option-90 last\n", "has a time limit").endsWith("\n143");
+    }
+
+    @Test
+    void recipesSortResultsAndPauseASweep() throws Exception {
+        String recipes = Files.readString(
+                Path.of(System.getProperty("corelink.sources"), "src", "site", "markdown", "recipes.md"));
+        String holder = node.hold(BEN);
+        List<String> ids = lines("0", "corelink run -d --param loss=0.5,1e-2,12 echo val_loss {loss} 2>/dev/null");
+        assertThat(lines("0", "corelink jobs --long " + ids.get(2) + " 2>&1"))
+                .anyMatch(line -> line.contains("2 of your own jobs are ahead"));
+        lines("0", recipe(recipes, "corelink kill queued", ids) + " --yes");
+        node.as("0", "corelink kill " + holder);
+        List<String> again = lines("0", recipe(recipes, "corelink rerun --all", ids) + " --yes 2>/dev/null");
+        lines("0", "corelink wait " + String.join(" ", again));
+        assertThat(lines("0", recipe(recipes, "corelink logs --all", again)))
+                .map(line -> line.split(" ", 2)[0])
+                .containsExactly("1e-2", "0.5", "12");
+    }
+
+    private static String recipe(String recipes, String start, List<String> ids) {
+        return recipes.lines()
+                .filter(line -> line.startsWith("    " + start))
+                .findFirst()
+                .orElseThrow()
+                .replace("ws2/17", ids.getFirst());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        --args '--lr 2 --batch 16' | as one argument
+        --env A=1,B=2              | sets one variable
+        --args 'two words'         | ""
+        --env GPUS=0,1             | ""
+        """)
+    void rerunWarnsOfSpellingsThatAreOftenMeantOtherwise(String change, String warning) throws Exception {
+        String id = node.submit(ANNA, "true");
+        String output = node.as(ANNA, "corelink wait " + id + " && corelink rerun " + id + " " + change);
+        assertThat(output).contains(warning).endsWith("\n0");
+        assertThat(output.contains("Warning")).isEqualTo(!warning.isEmpty());
     }
 
     @Test

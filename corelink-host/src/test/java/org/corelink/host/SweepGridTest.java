@@ -52,6 +52,8 @@ class SweepGridTest {
         3..1           | 3 2 1
         -1..1          | -1 0 1
         08..10         | 08 09 10
+        1..10..4       | 1 5 9
+        4..-1..2       | 4 2 0
         1..2,7         | 1 2 7
         a, b           | a b
         ../a,b..c,a=b  | ../a b..c a=b
@@ -88,6 +90,10 @@ class SweepGridTest {
         --param x=1, 2 echo {x}                           | 2   | without spaces
         --param x=1 --param x=2 echo {x}                  | 2   | given twice
         --param 1,2 echo                                  | 2   | takes a name and its values
+        --param x 1,2 echo {x}                            | 2   | takes a name and its values
+        --param 'x=[1,2],[3,4]' echo {x}                  | 2   | --param x=@FILE
+        --param 'x=a\\,b' echo {x}                        | 2   | --param x=@FILE
+        --param x=1..5..0 echo {x}                        | 2   | isn't a range of two integers
         --param x=0.1..0.5 echo {x}                       | 2   | isn't a range of two integers
         --param x={1..3} echo {x}                         | 2   | without braces
         --param x=1,2 y=3,4 echo {x} {y}                  | 2   | Put --param in front of each
@@ -106,6 +112,21 @@ class SweepGridTest {
         Files.writeString(directory.resolve("utf16"), "a\r\nb\r\n", StandardCharsets.UTF_16);
 
         assertThat(dryRun(arguments)).startsWith("corelink: ").contains(message).endsWith("\n" + code);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        echo {x} --seed {seed}           | No --param is named seed
+        echo {x} --seed={seed}           | No --param is named seed
+        --output log echo {x}            | Add {x} to --output
+        --output log-{x} echo '{ a }' {} | ``
+        --output /dev/null echo {x}      | ``
+        echo {x} 'print(f"a={loss}")'    | ``
+        """)
+    void likelyMistakesGetAWarning(String arguments, String warning) throws Exception {
+        String output = dryRun("--param 'x=f(1),[2]' " + arguments);
+        assertThat(output).contains(warning).endsWith("\n0");
+        assertThat(output.contains("Warning")).isEqualTo(!warning.isEmpty());
     }
 
     @Test

@@ -116,10 +116,14 @@ public record JobRecord(
             String settings) {
         public static final int MAX_PATH_LENGTH = 1_000;
         private static final int MAX_LENGTH = 400;
+
+        /** For a command that no job file has. */
+        private static final int MAX_ONLY_COPY_LENGTH = 2_000;
+
         private static final Pattern WORD = Pattern.compile("(?:'[^']*+'?|\\\\.|[^ '])++");
 
         public JobCommand {
-            line = shorten(line, MAX_LENGTH);
+            line = shorten(line, file.isEmpty() ? MAX_ONLY_COPY_LENGTH : MAX_LENGTH);
             directory = printable(directory, MAX_LENGTH).intern();
             log = printable(log, MAX_PATH_LENGTH);
             file = printable(file, MAX_PATH_LENGTH);

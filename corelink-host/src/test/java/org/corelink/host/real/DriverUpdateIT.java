@@ -71,15 +71,14 @@ class DriverUpdateIT {
         }
     }
 
-    /** The loop of the README, with a time limit for its second job. */
+    /** The sweep of the README, with a time limit for its second job. */
     private static String readmeSweep() throws IOException {
         String line = Files.readAllLines(BootedHost.SOURCES.resolve("README.md")).stream()
-                .filter(each -> each.contains("$ for lr in "))
+                .filter(each -> each.contains("$ ./corelink run -d "))
                 .findFirst()
                 .orElseThrow();
-        return line.substring(line.indexOf("for "))
-                .replace("./corelink", "corelink")
-                .replace(" -- ", " $([ $lr != 3e-4 ] || echo --time 150s) -- ");
+        return line.substring(line.indexOf("corelink "))
+                + " 2>/dev/null | tee ids; corelink edit --time 150s $(sed -n 2p ids) >/dev/null";
     }
 
     @Test

@@ -328,6 +328,47 @@ class OvernightSweepIT {
     }
 
     @Test
+    void killFindsJobsThatWereJustSentToAnotherNode() throws IOException {
+        assertThat(ws1.runAs(
+                                "ben",
+                                "corelink run -d --node ws2 --name typo --param n=1001..1008 sleep {n} &>/dev/null;"
+                                        + " corelink kill --yes typo")
+                        .lines())
+                .filteredOn(line -> line.matches("(Killed|Cancelled) ws2/.*"))
+                .hasSize(8);
+    }
+
+    @Test
+    void editReachesAnotherNode() throws IOException {
+        String running = ws1.runAs("ben", "corelink run -d --node ws2 -n 4 --name edited sleep 1000");
+        try {
+            String last = ws1.runAs(
+                    "ben", "corelink run -d --node ws2 --name edited --param n=1..3 sleep {n} 2>/dev/null | tail -n 1");
+            await(() -> ws1.runAs("ben", "corelink edit " + running + " --time 2h"));
+            ws1.runAs("ben", "corelink edit " + last + " --first");
+            assertThat(field(jobs(ws2, running), "timeLimitSeconds")).containsExactly("7200");
+            await(() -> assertThat(field(jobs(ws1, last), "queuePosition")).containsExactly("1"));
+        } finally {
+            ws2.runAs("ben", "corelink kill --yes edited");
+        }
+    }
+
+    @Test
+    void interruptedSweepOnAnotherNodeHasPrintedExactlyItsJobs() throws IOException {
+        try (SshSession ben = ws1.sshWithTerminal("ben")) {
+            ben.type("corelink run -d --node ws2 --name halved --param n=1000..1499 sleep {n} >halved");
+            await(() -> assertThat(ben.output()).contains(" 5 of 500 jobs"));
+            ben.type("\003");
+            await(() -> assertThat(ben.output()).contains("are missing"));
+            assertThat(field(jobs(ws2, "name:halved"), "shortId"))
+                    .containsExactlyInAnyOrderElementsOf(
+                            ws1.runAs("ben", "cat halved").lines().toList());
+        } finally {
+            ws2.runAs("ben", "corelink kill --yes halved");
+        }
+    }
+
+    @Test
     void foregroundJobKeepsItsInputOutputsAndExitCode() throws IOException {
         assertThat(ws1.runAs(
                         "ben",
@@ -340,6 +381,8 @@ class OvernightSweepIT {
     void anySkipsNodesThatCannotRunTheJobAndSaysWhy() throws IOException {
         ws1.write("/usr/local/bin/only-here", "#!/bin/sh\n");
         ws1.run("chmod 755 /usr/local/bin/only-here");
+        // A node is only tried before ws1 if a heartbeat has shown its GPUs as free.
+        await(() -> assertThat(ws1.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
         ws1.runAs("ben", "corelink run -d -n 3 --name filler sleep 1000");
         try {
             assertThat(ws1.runAs("ben", "cd /tmp; corelink run -d --node any true"))

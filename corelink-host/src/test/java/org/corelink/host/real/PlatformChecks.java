@@ -173,14 +173,14 @@ abstract class PlatformChecks {
 
     @Test
     void sweepOfTheReadmeUsesBothNodes() throws IOException {
-        String loop = DocumentedCommands.from("../../../README.md", "$ for lr")
+        String sweep = DocumentedCommands.from("../../../README.md", "$ ./corelink run -d")
                 .lines()
                 .findFirst()
                 .orElseThrow()
                 .substring(2);
         ws1.write("/home/ben/src/demo/train.py", Files.readAllBytes(BootedHost.SOURCES.resolve("src/demo/train.py")));
         ws1.run("cd /home/ben; chmod +x src/demo/train.py; ln -s /usr/bin/corelink");
-        assertThat(ws1.runAs("ben", loop).lines().map(id -> id.split("/", 2)[0]))
+        assertThat(ws1.runAs("ben", sweep + " 2>/dev/null").lines().map(id -> id.split("/", 2)[0]))
                 .hasSize(3)
                 .containsOnly("ws1", "ws2");
         assertThat(ws2.tryAs("ben", "corelink wait mine").output())

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +46,9 @@ public final class JobTracker {
     /** The recent jobs whose end has been reported. */
     private final Set<String> reported = new HashSet<>();
 
+    /** When each user last sent a job from this node to another. */
+    private final Map<String, Instant> lastSent = new ConcurrentHashMap<>();
+
     private @Nullable Instant started;
     private long sampledNanos;
     private long version = -1;
@@ -65,6 +69,15 @@ public final class JobTracker {
 
     public Replicas replicas() {
         return replicas;
+    }
+
+    /** The job's record will arrive a moment after its ID is printed. */
+    public void onSentElsewhere(String user, Instant now) {
+        lastSent.put(user, now);
+    }
+
+    public Optional<Instant> lastSentElsewhere(String user) {
+        return Optional.ofNullable(lastSent.get(user));
     }
 
     /** The jobs that have started and aren't over, the most GPUs first. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.corelink.job.JobChange;
 import org.corelink.job.JobRecord;
@@ -26,7 +27,8 @@ public record EditAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         JobChange change = change();
         if (!JobLookup.areIds(arguments.words())) {
             throw CommandException.usage(
-                    "Name the jobs by their IDs, such as 17 or ws2/17. To list yours: corelink jobs mine");
+                    "Name the jobs by their IDs, such as 17 or ws2/17. For the matches of a search, write"
+                            + " $(corelink jobs -q SEARCH) in their place.");
         }
         if (!jobs.isClientCurrent()) {
             throw JobLookup.outdatedClient();
@@ -62,6 +64,10 @@ public record EditAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
             throw CommandException.usage("Add --first, or a time limit such as --time 12h. To change a job's arguments"
                     + " or GPUs, submit it again: corelink rerun ID --args ...");
         }
+        if (time.strip().startsWith("+")) {
+            throw CommandException.usage(
+                    "--time takes the whole limit, counted from the job's start. Leave out the +.");
+        }
         try {
             return JobChange.parse(goesFirst ? jobs.now().toEpochMilli() : 0, time);
         } catch (IllegalArgumentException e) {
@@ -76,18 +82,20 @@ public record EditAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
                 id + " is another user's job. Only its owner can change it, without sudo.");
         require(record.labels().starter().isRun(), id + " wasn't started with corelink run, so it can't be changed.");
         require(!record.isOver(), id + " is over. To submit it again: corelink rerun " + id);
-        List<Object> fields =
-                new ArrayList<>(List.of(report(id, change), job.number(), id, change.first(), change.timeText()));
-        if (!record.isQueued()) {
-            require(change.first() == 0, id + " is already running, so it can't go first.");
-            RunningProcess process = processes.get().get(job.number());
-            require(process != null, id + " is ending, so it can't be changed.");
-            fields.add(Objects.requireNonNull(process).pid() + "." + process.start());
-            fields.add(secondsLeft(id, record, change));
-            fields.add(record.labels().options().timeLimit() == null ? "" : "yes");
-            fields.add(Objects.requireNonNull(record.command()).log());
-        }
-        steps.edit(fields);
+        Optional<ClientSteps.NewLimit> limit =
+                record.isQueued() ? Optional.empty() : Optional.of(newLimit(id, record, change));
+        steps.edit(job.number(), id, change.first(), change.timeText(), limit, report(id, change));
+    }
+
+    private ClientSteps.NewLimit newLimit(String id, JobRecord record, JobChange change) throws CommandException {
+        require(change.first() == 0, id + " is already running, so it can't go first.");
+        RunningProcess process = processes.get().get(record.number());
+        require(process != null, id + " is ending, so it can't be changed.");
+        return new ClientSteps.NewLimit(
+                Objects.requireNonNull(process),
+                secondsLeft(id, record, change),
+                record.labels().options().timeLimit() != null,
+                Objects.requireNonNull(record.command()).log());
     }
 
     /** Empty for no limit. */

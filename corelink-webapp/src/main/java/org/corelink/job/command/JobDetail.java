@@ -48,7 +48,8 @@ final class JobDetail {
     }
 
     /** {@code command} is empty if the reader may not see it. */
-    static List<String> lines(JobEntry entry, Optional<JobCommand> command, ClientTerminal terminal, Instant now) {
+    static List<String> lines(
+            JobEntry entry, Optional<JobCommand> command, boolean showsSweep, ClientTerminal terminal, Instant now) {
         TerminalTime time = new TerminalTime(now, terminal.zone());
         JobStatus status = Objects.requireNonNull(entry.status());
         Job job = status.job();
@@ -100,7 +101,7 @@ final class JobDetail {
                         .collect(Collectors.joining(", ")));
         JobLabels.Stored stored = job.stored();
         if (stored != null) {
-            detail.add("Sweep", stored.sweep().isEmpty() ? "" : "sweep:" + stored.sweep());
+            detail.add("Sweep", showsSweep && !stored.sweep().isEmpty() ? "sweep:" + stored.sweep() : "");
             detail.add("Rerun of", stored.rerunOf());
             detail.add("Rerun as", stored.rerunAs());
         }

@@ -1,5 +1,6 @@
 package org.corelink.job.command;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -58,6 +59,9 @@ public record JobLookup(
         Instant now,
         SlurmLookup slurm,
         @Nullable Submissions submissions) {
+    /** A job is listed here within this time after its node was chosen. */
+    private static final Duration ARRIVAL = Duration.ofSeconds(3);
+
     private static final Pattern ID = Pattern.compile("(?:([^/\\s,]++)/)?([0-9]{1,18})");
 
     /** The longer prefix is for a cluster that has a node named slurm. */
@@ -125,6 +129,18 @@ public record JobLookup(
                 caller.isRoot(),
                 caller.mayView() ? null : view.self().map(NodeView::id).orElse(JobPart.SLURM));
         return new JobLookup(tracker, view, caller, now, SlurmLookup.since(listed, slurm, tracker, view, reader));
+    }
+
+    /** The same once the jobs that the caller has just sent to other nodes are listed. */
+    JobLookup afterArrivals() throws InterruptedException {
+        Duration age = tracker.lastSentElsewhere(caller.user())
+                .map(sent -> Duration.between(sent, now).abs())
+                .orElse(ARRIVAL);
+        if (age.compareTo(ARRIVAL) >= 0) {
+            return this;
+        }
+        Thread.sleep(ARRIVAL.minus(age));
+        return refreshed();
     }
 
     /** The same with the newest records. */

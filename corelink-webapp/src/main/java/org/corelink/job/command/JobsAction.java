@@ -1,6 +1,7 @@
 package org.corelink.job.command;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords.Mode;
+import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
@@ -208,6 +210,7 @@ public record JobsAction(
                         ? JobDetail.lines(
                                 entry,
                                 jobs.command(entry).map(command -> withOutput(command, id)),
+                                terminal.columns().isEmpty() || hasSiblings(entry),
                                 terminal,
                                 jobs.now())
                         : text(list, list, "", true, options).lines().toList())
@@ -254,6 +257,17 @@ public record JobsAction(
                                 List.of(id)))
                 .orPrint(known)
                 .reply();
+    }
+
+    /** Whether its sweep has other jobs. */
+    private boolean hasSiblings(JobEntry entry) {
+        JobLabels.Stored stored = Objects.requireNonNull(entry.status()).job().stored();
+        if (stored == null) {
+            return false;
+        }
+        List<JobPart> sweep = jobs.tracker()
+                .records(Instant.EPOCH, part -> part.record().labels().sweep().equals(stored.sweep()));
+        return sweep.size() > 1;
     }
 
     /** A record only has the beginning of a long command, so the client reads it from the job file. */

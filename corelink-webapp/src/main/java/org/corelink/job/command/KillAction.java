@@ -48,7 +48,10 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         if (String.join("", words).isBlank()) {
             throw CommandException.usage("Name the jobs to kill, such as 17, ws2/17 or mine queued.");
         }
-        return JobLookup.areIds(words) ? kill(jobs.resolveExactly(words)) : search(words);
+        if (JobLookup.areIds(words)) {
+            return kill(jobs.resolveExactly(words));
+        }
+        return new KillAction(jobs.afterArrivals(), killer, arguments, terminal).search(words);
     }
 
     private LocalReply search(List<String> words) throws CommandException, InterruptedException {

@@ -6,9 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.list.JobEntry;
@@ -17,6 +22,7 @@ import org.corelink.job.list.JobPeriod;
 import org.corelink.job.reservation.NodeNames;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
+import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.table.StyledLine;
 import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.CommandArguments;
@@ -94,6 +100,7 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         boolean follows = arguments.has(JobSyntax.FOLLOW);
         ClientSteps steps = new ClientSteps();
         jobs.noteOnMissingArguments(entries).ifPresent(steps::warn);
+        noteOnReruns(entries).ifPresent(steps::warn);
         List<String> labels = labels(entries, jobs.arguments(all));
         Map<NodeId, List<JobId>> byNode = new LinkedHashMap<>();
         boolean hasSingles = false;
@@ -120,6 +127,22 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         }
         return steps.printLogTable(arguments.has(CommandSyntax.JSON) ? "json" : "text", lines(), follows)
                 .reply();
+    }
+
+    /** A rerun is a sweep of its own, so the table would silently lack its result. */
+    private Optional<String> noteOnReruns(List<JobEntry> entries) {
+        Set<String> listed =
+                entries.stream().map(entry -> entry.facts().shortId()).collect(Collectors.toSet());
+        List<String> reruns = entries.stream()
+                .flatMap(entry -> Stream.ofNullable(job(entry).stored()))
+                .map(JobLabels.Stored::rerunAs)
+                .filter(id -> !id.isEmpty() && !listed.contains(id))
+                .toList();
+        if (reruns.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Jobs that were rerun: " + reruns.size()
+                + ". For their new results: corelink logs --all --tail 1 " + ShellWord.of(String.join(",", reruns)));
     }
 
     private void addNode(List<JobId> ids, ClientSteps steps) throws CommandException {

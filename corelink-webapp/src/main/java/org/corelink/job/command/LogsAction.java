@@ -30,7 +30,7 @@ import org.corelink.ui.terminal.LocalReply;
 /** One call of {@code corelink logs ID}. The server only names the file. */
 @Impure
 public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Map<Long, RunningProcess>> processes) {
-    public LocalReply run() throws CommandException {
+    public LocalReply run() throws CommandException, InterruptedException {
         if (String.join("", arguments.words()).isBlank()) {
             throw CommandException.usage(
                     "Name a job by its ID, such as 17 or ws2/17. To list your jobs: corelink jobs mine");
@@ -47,7 +47,7 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
             return table.tagged(jobs.forwarded(arguments.words()));
         }
         if (!JobLookup.areIds(arguments.words())) {
-            return arguments.has(JobSyntax.ALL_LOGS) ? table.ofSearch() : search();
+            return arguments.has(JobSyntax.ALL_LOGS) ? newestTable().ofSearch() : search();
         }
         Optional<Instant> since = ClientSteps.since(arguments);
         List<JobId> ids = jobs.locate(
@@ -55,7 +55,7 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
                         ? JobLookup.read(arguments.words())
                         : jobs.resolve(arguments.words()));
         if (ids.size() > 1 || arguments.has(JobSyntax.ALL_LOGS)) {
-            return table.ofIds(ids);
+            return newestTable().ofIds(ids);
         }
         JobId id = ids.getFirst();
         List<String> passed = passOn(ids);
@@ -207,5 +207,9 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         return arguments.has(CommandSyntax.JSON)
                 ? "json"
                 : isActive && arguments.has(JobSyntax.FOLLOW) ? "follow" : "text";
+    }
+
+    private LogTableAction newestTable() throws InterruptedException {
+        return new LogTableAction(jobs.afterArrivals(), arguments);
     }
 }

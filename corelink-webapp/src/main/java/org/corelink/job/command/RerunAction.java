@@ -9,6 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
@@ -31,13 +32,13 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
     /** In a search, {@code -n} has always named a job, as in squeue. */
     private static final Pattern GPU_COUNT = Pattern.compile("(.*?)(?<!\\S)-n ?([0-9]{1,3})(?!\\S)(.*+)");
 
-    public LocalReply run() throws CommandException {
+    public LocalReply run() throws CommandException, InterruptedException {
         ClientSteps warnings = new ClientSteps();
         RerunChange.warning(arguments).ifPresent(warnings::warn);
         return warnings.before(select());
     }
 
-    private LocalReply select() throws CommandException {
+    private LocalReply select() throws CommandException, InterruptedException {
         RerunChange change = RerunChange.of(arguments);
         List<String> words = arguments.words();
         if (arguments.get(JobSyntax.NODE).filter(String::isBlank).isPresent()) {
@@ -66,7 +67,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
             }
         }
         try {
-            return search(words, change);
+            return new RerunAction(jobs.afterArrivals(), arguments, terminal).search(words, change);
         } catch (CommandException e) {
             throw words.stream().anyMatch(word -> word.matches("-n[0-9]*+|--.++|[A-Z][A-Z0-9_]*+=.*+"))
                     ? e.followedBy(List.of(RerunChange.HELP))
@@ -89,6 +90,13 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                 .map(each -> each.getValue() + " " + each.getKey())
                 .collect(Collectors.joining(", "));
         int count = found.entries().size();
+        String timedOut = JobQuery.replaceFailed(String.join(" ", words), "time-limit");
+        if (own.entries().isEmpty() && hasOwnMatch(all, timedOut)) {
+            throw new CommandException(
+                    CommandException.FAILED,
+                    "None of your jobs matches this search, because a time limit doesn't count as a failure. To rerun"
+                            + " those jobs: corelink rerun " + ShellWord.of(timedOut));
+        }
         if (count == 0) {
             throw new CommandException(
                     CommandException.FAILED,
@@ -113,6 +121,12 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
         return steps.next(Stream.concat(Stream.of(JobSyntax.FOUND.name()), passOn(ids, change).stream())
                         .toList())
                 .reply();
+    }
+
+    private boolean hasOwnMatch(JobList all, String search) throws CommandException {
+        return jobs.search(all, List.of(search), Mode.STRICT).entries().stream()
+                .anyMatch(entry ->
+                        entry.status() != null && entry.isOf(jobs.caller().user()));
     }
 
     private Optional<String> reasonToSkip(JobEntry entry) {
@@ -226,6 +240,9 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                     jobs.self().name() + " is in maintenance, so it takes no new jobs. To move " + id
                             + ", add --node any.");
         } else {
+            if (jobs.isClientCurrent()) {
+                steps.limit(record.labels().options().timeLimit());
+            }
             steps.rerun(
                     record.number(),
                     id,

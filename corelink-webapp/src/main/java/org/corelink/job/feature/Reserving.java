@@ -186,6 +186,7 @@ public final class Reserving implements Feature {
                 console::view,
                 filter -> tracker.records(Instant.now().minusSeconds(60), filter),
                 tracker::pauses,
+                tracker::onSentElsewhere,
                 engine);
         LocalCommand queueEngine = LocalCommand.forAnyone("queue-engine", _ -> LocalReply.ok(engine.name()));
         return Stream.of(reserving, placement.commands().stream(), Stream.of(queueEngine))

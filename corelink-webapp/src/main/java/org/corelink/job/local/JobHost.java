@@ -23,9 +23,7 @@ interface JobHost extends AutoCloseable {
     String name(RunningProcess process);
 
     /** The process's command line; empty if unknown. */
-    default List<String> arguments(RunningProcess process) {
-        return List.of();
-    }
+    List<String> arguments(RunningProcess process);
 
     /** The process's working directory; empty if unknown. */
     String directory(RunningProcess process);

@@ -104,6 +104,12 @@ public record SweepRow(List<JobEntry> jobs) {
                 .key();
     }
 
+    /** The state for people. */
+    public String label() {
+        boolean hasFailed = state().equals(JobTab.FAILED.key());
+        return hasFailed && JobTab.SUCCEEDED.count(jobs) > 0 ? "some failed" : state();
+    }
+
     /** A part of the progress bar. Its start and its width are in jobs. */
     public record Segment(String key, int start, int count) {}
 

@@ -2,11 +2,16 @@ package org.corelink.job.run;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.job.queue.GpuSearch;
@@ -88,57 +93,59 @@ record BatchService(SubmitService submissions, QueueServer queue, Admission admi
         List<SubmitService.Submission> jobs = read(header.number("jobs"), client, connection);
         SubmitService.Submission first = jobs.getFirst();
         Admission.awaitStart(queue.messages::isReady);
-        List<Optional<Reply>> earlier = jobs.stream()
-                .map(job -> header.has("repeated") ? submissions.earlierReply(job) : Optional.<Reply>empty())
-                .toList();
-        List<String> known = new ArrayList<>();
-        List<Integer> places = new ArrayList<>();
-        for (int place = 0; place < jobs.size(); place++) {
-            Optional<Reply> reply = earlier.get(place).filter(each -> each.outcome() == Outcome.DONE);
-            if (reply.isPresent()) {
-                known.add(line(place, reply.get()));
-            } else {
-                places.add(place);
-            }
-        }
         // These must get their IDs even if the node now refuses the rest.
-        send(known, connection);
+        Map<Integer, Reply> earlier = header.has("repeated") ? earlierReplies(jobs) : Map.of();
+        report(earlier, connection);
         Runners.Choice choice = submissions.admit(first, client, connection);
         AtomicInteger outdated = new AtomicInteger();
         long rank = submissions.rank(first);
+        List<Integer> places = IntStream.range(0, jobs.size())
+                .filter(place -> !earlier.containsKey(place))
+                .boxed()
+                .toList();
         List<LongFunction<QueueEvent>> events = new ArrayList<>();
         for (int place : places) {
-            if (earlier.get(place).isPresent()) {
-                throw queue.messages.refusal(earlier.get(place).orElseThrow().outcome());
-            }
             QueueEvent.Submit event = submissions.toEvent(jobs.get(place), choice, rank, null);
             events.add(events.isEmpty() ? submissions.counting(event, outdated) : event::withCall);
         }
-        List<Reply> replies = queue.thread.callAll(events);
-        List<String> stored = new ArrayList<>();
-        for (int index = 0; index < replies.size(); index++) {
-            if (replies.get(index).outcome() == Outcome.DONE) {
-                stored.add(line(places.get(index), replies.get(index)));
-            }
-        }
-        send(stored, connection);
-        for (Reply reply : replies) {
-            if (reply.outcome() != Outcome.DONE) {
-                throw queue.messages.refusal(reply.outcome());
-            }
-        }
+        Iterator<Reply> answers = queue.thread.callAll(events).iterator();
+        Map<Integer, Reply> replies = new TreeMap<>();
+        places.forEach(place -> replies.put(place, answers.next()));
+        report(replies, connection);
         submissions.sendNotes(first, choice, outdated.get(), true, connection);
         connection.send(SubmitService.acceptance(choice.runner().client.process() == null) + "all");
     }
 
-    private String line(int place, Reply reply) {
-        return "job " + place + " " + queue.messages.id(reply.numbers().getFirst());
+    /** By each job's place in the batch. */
+    private Map<Integer, Reply> earlierReplies(List<SubmitService.Submission> jobs) {
+        Map<Integer, Reply> replies = new TreeMap<>();
+        for (int place = 0; place < jobs.size(); place++) {
+            Optional<Reply> reply = submissions.earlierReply(jobs.get(place));
+            if (reply.isPresent()) {
+                replies.put(place, reply.get());
+            }
+        }
+        return replies;
     }
 
-    private static void send(List<String> lines, LocalConnection connection) throws IOException {
+    /** Sends the IDs of the stored jobs, and then throws the first refusal. */
+    private void report(Map<Integer, Reply> replies, LocalConnection connection) throws IOException, CommandException {
+        String lines = replies.entrySet().stream()
+                .filter(each -> each.getValue().outcome() == Outcome.DONE)
+                .map(each -> line(each.getKey(), each.getValue()))
+                .collect(Collectors.joining("\n"));
         if (!lines.isEmpty()) {
-            connection.send(String.join("\n", lines));
+            connection.send(lines);
         }
+        for (Reply reply : replies.values()) {
+            if (reply.outcome() != Outcome.DONE) {
+                throw queue.messages.refusal(reply.outcome());
+            }
+        }
+    }
+
+    private String line(int place, Reply reply) {
+        return "job " + place + " " + queue.messages.id(reply.numbers().getFirst());
     }
 
     /** Reads all of them first, or the client would get a reset instead of a refusal. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -83,6 +84,7 @@ public final class Placement {
 
     private final Supplier<List<GpuPause>> pauses;
     private final QueueEngine engine;
+    private final BiConsumer<String, Instant> onSent;
     private final RefusedNodes refused = new RefusedNodes();
     private final LeftOutNodes leftOut = new LeftOutNodes();
 
@@ -95,12 +97,14 @@ public final class Placement {
         }
     }
 
-    /** {@code records} finds the matching jobs that are unfinished or have just ended. */
+    /** {@code records} finds the matching jobs that are unfinished or have just ended. {@code onSent} gets the user of a job for another node. */
     public Placement(
             Supplier<ClusterView> view,
             Function<Predicate<JobPart>, List<JobPart>> records,
             Supplier<List<GpuPause>> pauses,
+            BiConsumer<String, Instant> onSent,
             QueueEngine engine) {
+        this.onSent = onSent;
         this.engine = engine;
         this.view = view;
         this.pauses = pauses;
@@ -166,7 +170,7 @@ public final class Placement {
     }
 
     private synchronized String placeOn(NodeView node, String user, Instant now) throws CommandException {
-        String line = describe(node);
+        String line = describe(node, user, now);
         if (!refused.retry(user, node.id(), now)) {
             throw new CommandException(
                     CommandException.UNAVAILABLE,
@@ -247,7 +251,7 @@ public final class Placement {
         Instant previous = lastChoices.put(user, now);
         boolean isInLoop =
                 previous != null && previous.plus(LeftOutNodes.LOOP_PAUSE).isAfter(now);
-        return (note.isEmpty() || isInLoop ? "" : "note " + note + "\n") + describe(best);
+        return (note.isEmpty() || isInLoop ? "" : "note " + note + "\n") + describe(best, user, now);
     }
 
     private List<NodeView> candidates(Question question, Instant now) throws CommandException {
@@ -258,8 +262,12 @@ public final class Placement {
                 .toList();
     }
 
-    private static String describe(NodeView node) throws CommandException {
-        return node.id().value() + (node.self() ? "" : " " + SshTarget.require(node) + " " + SshTarget.address(node));
+    private String describe(NodeView node, String user, Instant now) throws CommandException {
+        if (node.self()) {
+            return node.id().value();
+        }
+        onSent.accept(user, now);
+        return node.id().value() + " " + SshTarget.require(node) + " " + SshTarget.address(node);
     }
 
     /** Empty without nodes. */

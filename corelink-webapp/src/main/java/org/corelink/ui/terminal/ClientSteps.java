@@ -11,6 +11,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.PrintableText;
 import org.corelink.shared.text.CommandStyle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code lib/steps} does in the caller's process, because the server must not: it reads logs, sends signals and calls SSH. The reply
@@ -148,9 +149,20 @@ public final class ClientSteps {
         return add("log-table", Stream.of(format, lines, follows ? "yes" : ""));
     }
 
-    /** Prints the first field once {@code lib/job-edit} has succeeded with the others. */
-    public ClientSteps edit(List<?> fields) {
-        return add("edit", fields.stream());
+    /**
+     * A running job's time limit, which a process of its user keeps.
+     *
+     * @param secondsLeft empty to remove the limit
+     * @param log empty for a job in the foreground
+     */
+    public record NewLimit(RunningProcess process, String secondsLeft, boolean hadLimit, String log) {}
+
+    /** Prints the report once {@code lib/job-edit} has changed the job. */
+    public ClientSteps edit(long number, String id, long first, String time, Optional<NewLimit> limit, String report) {
+        Stream<String> running = limit.stream()
+                .flatMap(each -> Stream.of(
+                        identities(List.of(each.process)), each.secondsLeft, each.hadLimit ? "yes" : "", each.log));
+        return add("edit", Stream.concat(Stream.of(report, number, id, first, time), running));
     }
 
     /** Prints the report once Slurm has accepted the change. An empty time keeps the limit. */
@@ -166,6 +178,11 @@ public final class ClientSteps {
     /** The reruns that follow get these {@code --OPTION=VALUE}. */
     public ClientSteps change(List<String> options) {
         return options.isEmpty() ? this : add("change", options.stream());
+    }
+
+    /** The next rerun has this time limit instead of its job file's, unless a change sets one. Null is none. */
+    public ClientSteps limit(@Nullable Duration limit) {
+        return add("limit", Stream.of(limit == null ? "" : limit.toSeconds() + "s"));
     }
 
     /** Has Slurm cancel jobs. If it refuses, the command exits. */

@@ -86,6 +86,19 @@ class JobRecorderTest {
     }
 
     @Test
+    void jobStartedByHandHasAllOfItsLaunchersCommand() {
+        String data = "/data".repeat(100);
+        node.kind = Launcher.Kind.RANKS;
+        node.commands.put(TestNode.LAUNCHER, List.of("torchrun", "train.py", data, "two words"));
+        node.commands.put(101L, List.of("python", "-c", "from multiprocessing.spawn import spawn_main"));
+        node.start(0, 101);
+        pass(15);
+
+        assertThat(Objects.requireNonNull(job().command()).line())
+                .isEqualTo("torchrun train.py " + data + " 'two words'");
+    }
+
+    @Test
     void waitingIsNotRuntimeAndTheNameNeverChanges() {
         RunRequest request = node.queue(100, "pipeline.sh");
         pass(660);

@@ -3,6 +3,7 @@ package org.corelink.job.local;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -88,6 +89,11 @@ final class SimulatedHost implements JobHost {
     @Override
     public String name(RunningProcess process) {
         return "python";
+    }
+
+    @Override
+    public List<String> arguments(RunningProcess process) {
+        return List.of();
     }
 
     @Override

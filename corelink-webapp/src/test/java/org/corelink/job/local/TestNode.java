@@ -67,6 +67,7 @@ final class TestNode implements JobHost {
     final NodeId id;
     final Path data;
     final Map<Long, WorkerActivity> activities = new HashMap<>();
+    final Map<Long, List<String>> commands = new HashMap<>();
     final Set<Long> suspended = new HashSet<>();
     final Set<Long> outOfMemory = new HashSet<>();
     final Map<String, RunningProcess> leases = new HashMap<>();
@@ -382,6 +383,11 @@ final class TestNode implements JobHost {
     @Override
     public String name(RunningProcess process) {
         return "tensorboard";
+    }
+
+    @Override
+    public List<String> arguments(RunningProcess process) {
+        return commands.getOrDefault(process.pid(), List.of());
     }
 
     @Override

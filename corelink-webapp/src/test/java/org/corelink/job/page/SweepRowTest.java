@@ -104,6 +104,16 @@ class SweepRowTest {
     }
 
     @Test
+    void sweepIsOnlyCalledFailedWithoutAnySuccess() {
+        for (String name : List.of("lr-1", "lr-2", "lr-3")) {
+            add("anna", name, exit(1), JobFindings.NONE);
+        }
+        assertThat(sweeps().getFirst().label()).isEqualTo("failed");
+        add("anna", "lr-4", exit(0), JobFindings.NONE);
+        assertThat(sweeps().getFirst().label()).isEqualTo("some failed");
+    }
+
+    @Test
     void questionBeforeACancellationNamesEachOddJob() {
         assertThat(SweepName.ofEach(List.of("a-final", "lr-1", "lr-2", "thesis")))
                 .isEqualTo("a-final, lr-*, thesis");
