@@ -2,7 +2,7 @@
 # Installs and unpacks what the tests and benchmarks need beside a JDK and Maven. To be sourced, after prerequisites.sh.
 
 readonly GUEST_PACKAGES="linux-image-cloud-amd64 tiny-initramfs systemd-sysv udev dbus dbus-user-session openssh-server sudo curl procps iproute2 python3-minimal gcc libc6-dev\
- slurmctld slurmd slurm-client munge kmod nfs-kernel-server"
+ slurmctld slurmd slurm-client munge kmod nfs-kernel-server git"
 readonly HOST_PACKAGES="systemd-sysv dbus libpam-systemd openssh-server sudo curl procps iproute2 python3 gcc libc6-dev login passwd mount"
 
 # What the system tests need.

@@ -162,7 +162,8 @@ class SweepCommandsIT extends SharedQueueHost {
         assertThat(node.as(ANNA, "corelink wait " + freed)).endsWith("\n0");
 
         assertThat(node.as(ANNA, "corelink edit --time +1h " + freed)).contains("Leave out the +");
-        assertThat(node.as(ANNA, "corelink rerun --yes failed slow")).contains("corelink rerun 'cause:time-limit slow'");
+        assertThat(node.as(ANNA, "corelink rerun --yes failed slow"))
+                .contains("corelink rerun 'cause:time-limit slow'");
         List<String> again = lines("corelink rerun " + limited + " " + freed);
         assertThat(node.field(again.get(0), "timeLimitSeconds")).isEqualTo("1");
         assertThat(node.as(ANNA, "corelink wait " + again.get(1))).endsWith("\n0");

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.PrintableText;
@@ -120,6 +121,7 @@ public record JobRecord(
         /** For a command that no job file has. */
         private static final int MAX_ONLY_COPY_LENGTH = 2_000;
 
+        private static final Pattern SNAPSHOT = Pattern.compile("/\\.corelink-snapshots/([0-9a-f]{7})(-dirty)?\\.");
         private static final Pattern WORD = Pattern.compile("(?:'[^']*+'?|\\\\.|[^ '])++");
 
         public JobCommand {
@@ -148,6 +150,18 @@ public record JobRecord(
         /** Cleaning would also merge spaces. */
         private static String printable(String text, int maxLength) {
             return PrintableText.isPrintable(text, maxLength) ? text : PrintableText.clean(text, maxLength);
+        }
+
+        /** {@code "3f2a91c with uncommitted changes"} for a job in a snapshot, as its directory is named; otherwise empty. */
+        public String commit() {
+            Matcher name = SNAPSHOT.matcher(directory);
+            if (!name.find()) {
+                return "";
+            }
+            if (name.group(1).equals("0000000")) {
+                return "none yet";
+            }
+            return name.group(1) + (name.group(2) == null ? "" : " with uncommitted changes");
         }
 
         public boolean isCut() {

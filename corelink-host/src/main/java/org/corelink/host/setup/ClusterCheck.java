@@ -168,6 +168,7 @@ record ClusterCheck(SetupNodes nodes, SetupPlan plan, Terminal terminal) {
         NodeShell from = nodes.shell(origin);
         nodes.change(plan.nodes(), node -> nodes.shell(node).leaveRoot());
         NodeShell.Reply marker = from.call("mark_home");
+        String user = from.call("own_name").lines().getLast();
         List<String> unshared = new ArrayList<>();
         List<String> logins = new ArrayList<>();
         for (NodeFacts node :
@@ -182,9 +183,14 @@ record ClusterCheck(SetupNodes nodes, SetupPlan plan, Terminal terminal) {
                     .filter(each -> node.isNamed(each.name()))
                     .findFirst()
                     .orElseThrow();
-            NodeShell.Reply login = from.call("try_ssh", peer.name(), peer.address());
+            String[] portAndUser = nodes.shell(node)
+                    .call("describe_login", user)
+                    .lines()
+                    .getLast()
+                    .split(" ", 2);
+            NodeShell.Reply login = from.call("try_ssh", peer.name(), peer.address(), portAndUser[0], portAndUser[1]);
             if (!login.hasCode(0)) {
-                logins.add("ssh-copy-id " + ShellWord.of(login.lines().getLast()));
+                logins.add(login.lines().getLast());
             }
         }
         if (!logins.isEmpty()) {
@@ -198,7 +204,7 @@ record ClusterCheck(SetupNodes nodes, SetupPlan plan, Terminal terminal) {
             terminal.print("Your home directory on " + origin.name()
                     + (marker.hasCode(0) ? " isn't" : " isn't writable, and may not be") + " shared with "
                     + String.join(", ", unshared)
-                    + ". With --node any, submit jobs from a directory that all nodes share.");
+                    + ". Clone your project to the same path there, and submit jobs with --node any --snapshot.");
         } else if (logins.isEmpty()) {
             terminal.print("Your jobs can use all these nodes with --node any: SSH works from " + origin.name()
                     + ", and your home directory is shared.");

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Real Python, PyTorch, Hydra and Conda in detached jobs: the causes of their failures, and the commands of the manual's recipes. */
-@RealPrograms({"pytorch", "hydra", "conda"})
+@RealPrograms({"pytorch", "hydra", "conda", "projects"})
 class CommonToolsIT {
     private static final String HYDRA = """
         import hydra, pathlib
@@ -128,6 +128,47 @@ class CommonToolsIT {
                 .endsWith("status 0\n4");
         assertThat(run("hydra", HYDRA, waitFor("corelink run -d python train.py +fail=1") + "corelink logs $ids"))
                 .contains("(AssertionError)", line.substring(line.indexOf("'hydra")));
+    }
+
+    private static final String PACKAGE = """
+        git init -q; printf '.venv\\n*.egg-info\\n__pycache__\\n' >.gitignore
+        mkdir -p src/lab; echo 'print("frozen code")' >src/lab/__init__.py
+        printf '[project]\\nname = "lab"\\nversion = "1"\\n' >pyproject.toml
+        export PIP_NO_INDEX=1 UV_OFFLINE=1
+        """;
+
+    /** The warning's variable is pasted in front of the command. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        python -m venv --system-site-packages .venv; . .venv/bin/activate; $PIP . | python train.py
+        mv src/lab .; rmdir src; mkdir tools; mv train.py tools; python -m venv --system-site-packages .venv; .venv/bin/$PIP . | .venv/bin/python tools/train.py
+        printf '[build-system]\\nrequires = ["uv_build"]\\nbuild-backend = "uv_build"\\n' >>pyproject.toml; uv sync -q | uv run train.py
+        conda create -qy --offline -p ~/envs/lab; site=~/envs/lab/lib/python3.12/site-packages; $PIP . --prefix ~/envs/lab; conda="env PYTHONUSERBASE=$HOME/envs/lab" | conda run -p $HOME/envs/lab $conda python train.py
+        """)
+    void editableInstallGetsAWarningWhoseRemedyFreezesTheCode(String install, String command) throws IOException {
+        String output = run(
+                "projects",
+                "import time; time.sleep(2); import lab",
+                PACKAGE + "PATH=$PATH:" + GpuFeeder.bin("conda")
+                        + "; PIP='python -m pip install -q --no-build-isolation -e'\n" + install + "\n"
+                        + "remedy=$(corelink run --snapshot " + command + " 2>&1 | sed -n 's/.*of the command: //p')\n"
+                        + "id=$(eval corelink run -d --snapshot $remedy " + command + ")\n"
+                        + "sed -i s/frozen/edited/ $(git ls-files -o --exclude-standard '*__init__.py')\n"
+                        + "corelink wait $id >/dev/null; corelink logs $id | grep code; " + command + " | grep code");
+        assertThat(output).doesNotContain("Warning: /").endsWith("frozen code\nedited code");
+    }
+
+    @Test
+    void snapshotLinksHydrasOutputsAndLfsFiles() throws IOException {
+        host.install("projects");
+        assertThat(run("hydra", HYDRA, """
+            git init -q; mkdir outputs; echo outputs >.gitignore
+            git lfs install --local >/dev/null; git lfs track '*.pt' >/dev/null; truncate -s 11M large.pt; echo 1 >small.pt
+            git add .; git -c user.name=Test -c user.email=test@example.org commit -qm first
+            git show HEAD:small.pt >pointer.pt
+            corelink run --snapshot sh -c 'python train.py; find *.pt -type l; cat small.pt' 2>/dev/null
+            git status --porcelain; ls outputs/*/*
+            """)).contains("large.pt\npointer.pt\n1\n?? pointer.pt\nmodel.pt");
     }
 
     @Test

@@ -45,9 +45,19 @@ class GuestNfsIT {
                         .as(command)
                         .contains("Permission denied", "root_squash");
             }
+            runSnapshot(host);
             shareSlurmsKey(host);
             reinstallFromTheHome(host);
         }
+    }
+
+    private static void runSnapshot(RealHost host) throws IOException {
+        host.runAs("anna", SnapshotStory.CREATE_PROJECT);
+        assertThat(host.runAs("anna", """
+            cd project; ids=$(corelink run -d --node any --snapshot --param seed=1..5 sh train.sh {seed} 2>/dev/null)
+            echo version=edited >model.sh; touch outputs/go
+            corelink wait $ids >/dev/null; corelink logs --tail 1 $ids
+            """).lines()).hasSize(5).allMatch(row -> row.endsWith("old code, data of ws1"));
     }
 
     private static void shareSlurmsKey(RealHost host) throws IOException {

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three encrypted hosts with sshd and a shared home directory. Nothing resolves their names, as on many LANs. */
-@RealPrograms({"smtp", "shells"})
+@RealPrograms({"smtp", "shells", "projects"})
 @Prerequisites("7349f959")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OvernightSweepIT {
@@ -206,6 +206,124 @@ class OvernightSweepIT {
         assertThat(emails("anna")).hasSizeLessThanOrEqualTo(6);
     }
 
+    /** Carla has a home and a UID of her own on each node, and her clone on ws3 is out of date. */
+    @Test
+    @Order(2)
+    void snapshotRunsOnNodesWithoutASharedDirectory() throws IOException {
+        List<RealHost> hosts = List.of(ws1, ws2, ws3);
+        for (RealHost host : hosts) {
+            host.install("projects");
+            host.run("mkdir -p /users; useradd -m -d /users/carla -s /bin/bash -G corelink-viewer -p x -u 300"
+                    + hosts.indexOf(host) + " carla; mkdir -p /srv/group; chown 3000 /srv/group");
+            host.runAs("carla", SnapshotStory.CREATE_PROJECT);
+            if (!host.equals(ws3)) {
+                host.runAs("carla", SnapshotStory.UPDATE_PROJECT);
+            }
+        }
+        ws1.run("install -d -o carla -m 700 ~carla/.ssh; install -o carla -m 600 /etc/ssh/test-key"
+                + " ~carla/.ssh/id_ed25519");
+        ws1.runAs("carla", "echo 'StrictHostKeyChecking accept-new' >.ssh/config; chmod 600 .ssh/config");
+        await(() -> assertThat(ws1.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
+        try {
+            nodesWithTheirOwnCopiesAreExplained();
+            await(() -> assertThat(ws1.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
+            gridRunsTheSubmittedCodeEverywhere(hosts);
+        } finally {
+            ws1.tryAs("carla", "corelink kill --yes mine");
+        }
+    }
+
+    private static String carla(String script) throws IOException {
+        return ws1.runAs("carla", "cd project; " + script);
+    }
+
+    private static void nodesWithTheirOwnCopiesAreExplained() throws IOException {
+        String filler = carla("corelink run -d -n 4 sleep 1000");
+        String queued = carla("corelink run -d sh train.sh 0");
+        assertThat(carla("corelink rerun --yes queued --node any"))
+                .contains("To use such copies, write --node ws1,ws", queued + " stays where it is")
+                .endsWith("\n" + queued);
+        assertThat(carla("corelink rerun --yes queued --node ws1,ws3"))
+                .contains("ws3 is at commit", "add --snapshot")
+                .containsPattern("\nws3/[0-9]+$");
+        assertThat(carla("for i in 1 2; do corelink run -d --node ws1,ws2 sh train.sh 0; done"))
+                .matches("ws2/[0-9]+\nws2/[0-9]+");
+        assertThat(carla("cd /srv/group; corelink run -d --node ws1,ws2 true"))
+                .contains("Skipping ws2. You can't write to /srv/group on ws2, because it belongs to UID 3000");
+        assertThat(carla("touch data/extra; corelink run -d --snapshot --node ws1,ws2 cat data/extra"))
+                .contains("Skipping ws2. The command names data/extra");
+        carla("corelink kill --yes mine; corelink wait " + filler + " || rm -r .corelink-snapshots");
+        ws2.runAs("carla", "rm -r project/.corelink-snapshots");
+    }
+
+    private static void gridRunsTheSubmittedCodeEverywhere(List<RealHost> hosts) throws IOException {
+        String notes = carla("corelink run -d --node any --snapshot --param seed=1..15 sh train.sh {seed} 2>&1 >~/ids");
+        List<String> ids =
+                carla("echo 'version=edited' >model.sh; cat ~/ids").lines().toList();
+        assertThat(ids.stream().map(id -> id.substring(0, 3)).distinct()).hasSize(3);
+        for (RealHost host : hosts) {
+            assertThat(host.runAs("carla", "cd project; touch outputs/go; ls .corelink-snapshots"))
+                    .hasLineCount(1);
+        }
+        carla("corelink wait $(cat ~/ids)");
+        assertThat(carla(printed("results: (.*)", notes) + " | tr -s ' '").lines())
+                .containsExactlyElementsOf(IntStream.range(0, ids.size())
+                        .mapToObj(i -> "%s seed=%d succeeded new code, data of %s"
+                                .formatted(ids.get(i), i + 1, ids.get(i).substring(0, 3)))
+                        .toList());
+        assertThat(ws3.runAs("carla", "cd project; git status --porcelain; cat model.sh"))
+                .isEqualTo("version=old");
+
+        String stale =
+                ids.stream().filter(id -> id.startsWith("ws3/")).findFirst().orElseThrow();
+        String seed = Integer.toString(ids.indexOf(stale) + 1);
+        assertThat(carla(printed("on ws3. To collect them: (.*)", notes) + "; cd .corelink-snapshots/*.from-ws3;"
+                        + " cat outputs/" + seed + " beside-" + seed))
+                .isEqualTo("ws3\nws3");
+        String rerun = "id=$(corelink rerun " + stale + "); corelink wait $id >/dev/null; corelink logs $id";
+        assertThat(carla(rerun)).contains("as it is on ws1 now").endsWith("edited code, data of ws3");
+        assertThat(ws3.runAs("carla", rerun)).contains("same code as before").endsWith("new code, data of ws3");
+        assertThat(carla("corelink run --snapshot --node ws3 sh train.sh 0")).endsWith("edited code, data of ws3");
+        assertThat(ws3.runAs("carla", "corelink jobs --long " + stale)).containsPattern("\nCommit +[0-9a-f]{7}\n");
+    }
+
+    @Test
+    void anyAvoidsGpusThatAColleagueHasReservedForDays() throws IOException {
+        ws2.runAs("admin", "corelink reserve --node ws2 --gpu 0-3 --for 3d");
+        try {
+            await(() -> assertThat(ws1.runAs("ben", "corelink nodes ws2")).contains("admin"));
+            assertThat(ws1.runAs("ben", "corelink run -d --node ws1,ws2 --name filler --param n=1001..1012 sleep {n}"))
+                    .doesNotContain("ws2/");
+        } finally {
+            ws2.runAs("admin", "corelink release --all");
+            ws1.runAs("ben", "corelink kill --yes filler");
+        }
+    }
+
+    @Test
+    void adviceOnAnSshAliasWorksAsPasted() throws IOException {
+        ws2.run("echo 'Port 2222' >>/etc/ssh/sshd_config; systemctl restart ssh");
+        awaitClosedConnections();
+        ws1.runAs(
+                "ben",
+                "cp .ssh/config config; printf 'Host gpu2\\nHostName " + ws2.address()
+                        + "\\nPort 2222\\n' >>.ssh/config");
+        try {
+            assertThat(ws1.tryAs("ben", "corelink run -d --node gpu2 true").output())
+                    .contains("Use --node ws2")
+                    .endsWith("Host gpu2 ws2");
+            String line = printed(
+                    "config: (.*)",
+                    ws1.tryAs("ben", "corelink run -d --node ws2 true").output());
+            assertThat(ws1.runAs(
+                            "ben", "sed -i 's/^Host gpu2/" + line + "/' .ssh/config; corelink run -d --node ws2 true"))
+                    .matches("ws2/[0-9]+");
+        } finally {
+            ws2.run("sed -i /^Port/d /etc/ssh/sshd_config; systemctl restart ssh");
+            ws1.runAs("ben", "cp config .ssh/config");
+        }
+    }
+
     /** Runs last, because ws2 keeps its earlier release. */
     @Test
     @Order(Integer.MAX_VALUE)
@@ -236,6 +354,9 @@ class OvernightSweepIT {
         assertThat(field(jobs(ws1, urgent), "queuePosition")).containsExactly("2");
         assertThat(ws1.tryAs("ben", "corelink run -d --first --node ws2 true").output())
                 .contains("doesn't know --first");
+        assertThat(ws1.tryAs("ben", "git init -q code; cd code; corelink run -d --snapshot --node ws2 true")
+                        .output())
+                .contains("doesn't know --snapshot");
 
         ws1.runAs("ben", "cd grid; touch go; corelink wait " + urgent + " " + String.join(",", ids));
         assertThat(ws1.runAs("ben", "cat grid/starts").lines()).hasSize(201).doesNotHaveDuplicates();

@@ -183,6 +183,17 @@ class SlurmEngineIT {
     }
 
     @Test
+    void snapshotReachesSlurmAndARerunTakesANewOne() throws IOException {
+        anna(SnapshotStory.CREATE_PROJECT);
+        assertThat(anna("""
+            cd project; id=$(corelink run -d --snapshot --node localhost,localhost sh train.sh 1 2>/dev/null)
+            echo version=edited >model.sh; touch outputs/go; corelink wait $id >/dev/null; corelink logs $id
+            id=$(corelink rerun $id 2>/dev/null); corelink wait $id >/dev/null; corelink logs $id
+            corelink run --snapshot pwd 2>/dev/null
+            """)).matches("old code.*\nedited code.*\n/home/anna/project/.corelink-snapshots/.*");
+    }
+
+    @Test
     void rerunsTakeChangesWhileQueuedAndAfterTheEnd() throws IOException {
         host.write("/home/anna/show.sh", "echo $A $* $CUDA_VISIBLE_DEVICES $(squeue -h -j $SLURM_JOB_ID -o %l)\n");
         String holder = occupyAll();

@@ -110,6 +110,7 @@ final class JobDetail {
             detail.add(COMMAND.strip(), known.line());
             detail.add("Settings", known.settings());
             detail.add("Directory", known.directory());
+            detail.add("Commit", known.commit());
             if (!known.omittedVariables().isEmpty()) {
                 detail.add("Left out", known.omittedVariables());
                 detail.add("", "These are only set on the node that has the job. To get them, use run --export merge.");

@@ -39,7 +39,7 @@ public final class JobSyntax {
     static final Option NODE = Option.value(
             "--node",
             "NODE",
-            "Submit them to this node, or with any to the one with the most room (default: their own).");
+            "Submit them to this node, or with any or a list to the one with the most room (default: their own).");
     static final Option ALL = Option.flag("--all", "Also search jobs that ended more than 24 hours ago.");
 
     static final Option ALL_LOGS = Option.flag(

@@ -76,8 +76,12 @@ public final class ReservationSyntax {
                     Option.value(
                             NODE.name(),
                             NODE.label(),
-                            "Run it on this node over SSH, or with any on the one with the most room. A queued job"
-                                    + " never moves. With queue = slurm, any leaves the choice to Slurm."),
+                            "Run it on this node over SSH. With any or a list such as ws1,ws2, it's the one with the"
+                                    + " most room, or Slurm's choice. A queued job never moves."),
+                    Option.flag(
+                            "--snapshot",
+                            "Run it in a copy of the Git work tree as it is now. Ignored and large files are links. The"
+                                    + " copy travels to a node that doesn't share the directory."),
                     Option.value(
                             "--export",
                             "WHICH",
@@ -105,7 +109,7 @@ public final class ReservationSyntax {
             List.of(
                     "corelink run -n 2 -- python train.py",
                     "corelink run -d --node any --name lr-3e-4 -- python train.py --lr 3e-4",
-                    "corelink run -d --param lr=1e-4,3e-4 -- python train.py --lr {lr}",
+                    "corelink run -d --snapshot --param lr=1e-4,3e-4 -- python train.py --lr {lr}",
                     "corelink run --search 'vram>=40' BATCH=64 ./train.sh",
                     "corelink run"));
 

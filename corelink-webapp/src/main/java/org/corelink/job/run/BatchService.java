@@ -70,11 +70,14 @@ record BatchService(SubmitService submissions, QueueServer queue, Admission admi
         if (!admission.mayView(question.toRequest(client, null))) {
             return List.of();
         }
-        if (!message.text("node").equals(Placement.ANY)) {
+        if (!NodeChoice.isChoice(message.text("node"))) {
             return List.of(NodeNames.find(queue.messages.view().get(), message.text("node")));
         }
         GpuSearch search = new GpuSearch(question.query(), RunQuestion.user(client), queue.messages.view());
+        NodeChoice choice =
+                NodeChoice.of(message.text("node"), queue.messages.view().get());
         return queue.messages.view().get().nodes().stream()
+                .filter(choice::includes)
                 .filter(node -> Placement.isTrusted(node) && search.possible(node) >= question.count())
                 .toList();
     }

@@ -48,11 +48,11 @@ public final class LeftOutNodes {
         }
     }
 
-    /** For {@code --node any}, given the nodes whose GPUs would do. */
-    static List<String> forPlacement(Stream<NodeView> nodes, Instant now) {
+    /** For a {@link NodeChoice}, given the nodes whose GPUs would do. */
+    static List<String> forPlacement(String option, Stream<NodeView> nodes, Instant now) {
         return describe(
                 nodes,
-                "--node any leaves out ",
+                option + " leaves out ",
                 "",
                 node -> reason(node).or(() -> node.maintenance(now).map(_ -> Reason.MAINTENANCE)));
     }

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
@@ -47,8 +48,8 @@ import org.corelink.ui.terminal.SshTarget;
 /**
  * Chooses the node for {@code corelink run --node}. Thread-safe.
  *
- * <p>The command {@code place} takes the caller's process ID, the node or {@code any}, the number of GPUs, the search, the IDs of nodes
- * that have failed, {@code sweep=ID}, {@code share=N}, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
+ * <p>The command {@code place} takes the caller's process ID, the node or a {@link NodeChoice}, the number of GPUs, the search, the IDs of nodes
+ * that have failed, {@code sweep=ID}, {@code share=N}, {@code waits-here=yes} for a job that is queued on this node, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
  * another node its SSH target and IP address. A line before that can start with {@code note}, and is for the user. With
  * {@code queue = slurm}, the only line can be {@code slurm}: the client then submits the job here, and names the node.
  *
@@ -56,8 +57,6 @@ import org.corelink.ui.terminal.SshTarget;
  */
 @Impure
 public final class Placement {
-    static final String ANY = "any";
-
     /** A misspelled command must not try every node of the cluster. */
     private static final int MAX_FAILED = 8;
 
@@ -69,6 +68,10 @@ public final class Placement {
     private static final int FIXED_ARGUMENTS = 4;
     private static final String SWEEP = "sweep=";
     private static final String SHARE = "share=";
+    private static final String WAITS_HERE = "waits-here=";
+
+    /** Waiting for a shorter reservation is like waiting for a job. */
+    private static final Duration LONG_RESERVATION = Duration.ofHours(6);
 
     private final Supplier<ClusterView> view;
     private final Function<Predicate<JobPart>, List<JobPart>> records;
@@ -125,7 +128,7 @@ public final class Placement {
                 return LocalReply.ok("slurm");
             }
             return LocalReply.ok(
-                    words.get(1).equals(ANY)
+                    NodeChoice.isChoice(words.get(1))
                             ? placeWithNotes(question(request.caller(), words), Instant.now())
                             : placeOn(
                                     awaitRestart(words.get(1)), request.caller().user(), Instant.now()));
@@ -153,7 +156,7 @@ public final class Placement {
 
     /** Only a node that is known to be outside of Slurm is reached over SSH. */
     private boolean isForSlurm(String name) throws CommandException {
-        if (engine != QueueEngine.SLURM || name.equals(ANY)) {
+        if (engine != QueueEngine.SLURM || NodeChoice.isChoice(name)) {
             return engine == QueueEngine.SLURM;
         }
         NodeView node = NodeNames.find(view.get(), name);
@@ -175,8 +178,8 @@ public final class Placement {
             throw new CommandException(
                     CommandException.UNAVAILABLE,
                     "SSH to " + node.name() + " has just failed twice, and more attempts could lock out this node."
-                            + " Check that this works, and try again in " + RefusedNodes.LOGIN_PERIOD.toSeconds()
-                            + " seconds: ssh " + SshTarget.require(node) + " true");
+                            + " Follow the advice of those failures, and try again in "
+                            + RefusedNodes.LOGIN_PERIOD.toSeconds() + " seconds.");
         }
         return line;
     }
@@ -189,7 +192,9 @@ public final class Placement {
             List<String> failed,
             String context,
             String sweep,
-            int share) {}
+            int share,
+            NodeChoice nodes,
+            boolean waitsHere) {}
 
     private static String value(List<String> words, String prefix) {
         return words.stream()
@@ -203,7 +208,7 @@ public final class Placement {
     private Question question(Caller caller, List<String> words) throws CommandException {
         Map<Boolean, List<String>> isContext = words.stream()
                 .skip(FIXED_ARGUMENTS)
-                .filter(word -> !word.startsWith(SWEEP) && !word.startsWith(SHARE))
+                .filter(word -> Stream.of(SWEEP, SHARE, WAITS_HERE).noneMatch(word::startsWith))
                 .collect(Collectors.partitioningBy(word -> word.startsWith("/")));
         return new Question(
                 caller.uid() + "/" + words.getFirst(),
@@ -212,12 +217,16 @@ public final class Placement {
                 Objects.requireNonNull(isContext.get(false)),
                 Objects.requireNonNull(isContext.get(true)).stream().findFirst().orElse(RefusedNodes.ALL_JOBS),
                 value(words, SWEEP),
-                value(words, SHARE).matches("[0-9]{1,2}") ? Integer.parseInt(value(words, SHARE)) : 1);
+                value(words, SHARE).matches("[0-9]{1,2}") ? Integer.parseInt(value(words, SHARE)) : 1,
+                NodeChoice.of(words.get(1), view.get()),
+                !value(words, WAITS_HERE).isEmpty());
     }
 
     private String placeWithNotes(Question question, Instant now) throws CommandException {
         List<String> notes = LeftOutNodes.forPlacement(
+                question.nodes.isAny() ? "--node any" : "--node",
                 view.get().nodes().stream()
+                        .filter(question.nodes::includes)
                         .filter(node ->
                                 !node.state().hasReadGpus() || question.search.possible(node) >= question.count),
                 now);
@@ -247,7 +256,9 @@ public final class Placement {
                         question.failed.isEmpty() && note.isEmpty()
                                 ? "All suitable nodes are in maintenance."
                                 : ("No other node can take the job. Nothing was started. " + note).strip()));
-        pending.put(question.command, new Choice(best.id(), user, question.count, question.share, now));
+        if (!question.waitsHere || !best.self()) {
+            pending.put(question.command, new Choice(best.id(), user, question.count, question.share, now));
+        }
         Instant previous = lastChoices.put(user, now);
         boolean isInLoop =
                 previous != null && previous.plus(LeftOutNodes.LOOP_PAUSE).isAfter(now);
@@ -255,7 +266,7 @@ public final class Placement {
     }
 
     private List<NodeView> candidates(Question question, Instant now) throws CommandException {
-        return suitable(question.count, question.search).stream()
+        return suitable(question.count, question.search, question.nodes).stream()
                 .filter(node -> !question.failed.contains(node.id().value())
                         && (node.self() || question.failed.size() < MAX_FAILED)
                         && node.maintenance(now).isEmpty())
@@ -289,9 +300,9 @@ public final class Placement {
         };
     }
 
-    private List<NodeView> suitable(int count, GpuSearch search) throws CommandException {
+    private List<NodeView> suitable(int count, GpuSearch search, NodeChoice nodes) throws CommandException {
         List<NodeView> suitable = view.get().nodes().stream()
-                .filter(node -> isTrusted(node) && search.possible(node) >= count)
+                .filter(node -> nodes.includes(node) && isTrusted(node) && search.possible(node) >= count)
                 .toList();
         if (suitable.isEmpty()) {
             String missing = view.get()
@@ -304,7 +315,8 @@ public final class Placement {
                     view.get().nodes().stream().anyMatch(node -> node.state().simulated());
             throw new CommandException(
                     CommandException.TOO_MANY,
-                    "No node has " + count + (count == 1 ? " GPU" : " GPUs")
+                    (nodes.isAny() ? "No node has " : "None of these nodes has ") + count
+                            + (count == 1 ? " GPU" : " GPUs")
                             + " that can match. Other nodes only count if they're online, up to date and in the same"
                             + " encrypted cluster." + (hasSimulated ? " Simulated nodes can't run commands." : "")
                             + missing);
@@ -403,11 +415,27 @@ public final class Placement {
         int passengers = shared.passengers();
         shared.add(search.user(), question.share, List.of());
         boolean joins = shared.passengers() > passengers;
+        boolean isCounted = joins || (question.waitsHere && node.self());
+        long reserved = node.state().gpus().stream()
+                .filter(gpu -> search.couldMatch(node, gpu) && !paused.contains(gpu))
+                .filter(gpu -> isLongReserved(search.user(), node, gpu, now))
+                .mapToLong(gpu -> gpu.parts().size())
+                .sum();
         return new Load(
                 node,
-                free - Math.max(0, queued + chosen - passengers - started) - (joins ? 0 : question.count),
-                search.possible(node) - paused.size(),
+                free - Math.max(0, queued + chosen - passengers - started) - (isCounted ? 0 : question.count),
+                search.possible(node) - paused.size() - reserved,
                 joins);
+    }
+
+    /** Whether somebody else has reserved it for many more hours. How long a job will run is anybody's guess. */
+    static boolean isLongReserved(String user, NodeView node, Gpu gpu, Instant now) {
+        return new Row(node, gpu)
+                .reservations().stream()
+                        .filter(each -> !each.job()
+                                && !each.isUnidentified()
+                                && !each.user().equals(user))
+                        .anyMatch(each -> each.end() == null || each.end().isAfter(now.plus(LONG_RESERVATION)));
     }
 
     /** The node's GPUs that could match, but are paused for the sweep. */

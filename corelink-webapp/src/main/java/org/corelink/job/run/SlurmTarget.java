@@ -30,8 +30,8 @@ record SlurmTarget(ClusterView view, SlurmListing slurm, int count, GpuSearch se
      */
     String describe(String node) throws CommandException, InterruptedException {
         NodeView self = view.self().orElseThrow();
-        if (node.equals(Placement.ANY) || (node.isEmpty() && self.state().gpus().isEmpty())) {
-            return NONE + " " + exclusions();
+        if (NodeChoice.isChoice(node) || (node.isEmpty() && self.state().gpus().isEmpty())) {
+            return NONE + " " + exclusions(NodeChoice.of(node, view));
         }
         NodeView named = node.isEmpty() ? self : NodeNames.find(view, node);
         if (named.maintenance(Instant.now()).isPresent()) {
@@ -46,15 +46,18 @@ record SlurmTarget(ClusterView view, SlurmListing slurm, int count, GpuSearch se
     }
 
     /** Nodes that Slurm has, but that CoreLink doesn't see, can't be known to match. */
-    private String exclusions() throws CommandException, InterruptedException {
+    private String exclusions(NodeChoice choice) throws CommandException, InterruptedException {
         Instant now = Instant.now();
         Set<String> drained =
                 names(view.nodes().stream().filter(node -> node.maintenance(now).isPresent()));
-        boolean isEnough = view.nodes().stream().anyMatch(node -> search.possible(node) >= count);
-        if (!hasSearch && drained.isEmpty() && isEnough) {
+        boolean isEnough =
+                view.nodes().stream().filter(choice::includes).anyMatch(node -> search.possible(node) >= count);
+        if (!hasSearch && drained.isEmpty() && isEnough && choice.isAny()) {
             return NONE;
         }
-        Set<String> matching = names(view.nodes().stream().filter(this::matchesWhole));
+        Set<String> matching =
+                names(view.nodes().stream().filter(choice::includes).filter(this::matchesWhole));
+        Set<String> named = names(view.nodes().stream().filter(choice::includes));
         List<String> all = allNodes();
         if (hasSearch
                 ? all.stream().noneMatch(matching::contains)
@@ -62,11 +65,13 @@ record SlurmTarget(ClusterView view, SlurmListing slurm, int count, GpuSearch se
                         && names(view.nodes().stream().filter(NodeView::isAlive))
                                 .containsAll(all)) {
             throw refusal(view.nodes().stream()
-                    .filter(node -> all.contains(name(node)))
+                    .filter(node -> choice.includes(node) && all.contains(name(node)))
                     .toList());
         }
         List<String> excluded = all.stream()
-                .filter(node -> drained.contains(node) || (hasSearch && !matching.contains(node)))
+                .filter(node -> drained.contains(node)
+                        || (hasSearch && !matching.contains(node))
+                        || (!choice.isAny() && !named.contains(node)))
                 .toList();
         if (!all.isEmpty() && excluded.size() == all.size()) {
             throw new CommandException(CommandException.NONE_FREE, "All suitable nodes are in maintenance.");

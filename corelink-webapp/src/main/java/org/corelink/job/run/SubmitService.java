@@ -225,7 +225,7 @@ record SubmitService(
                         : "Warning: " + stored.script() + " has changed since " + Quantity.count(outdated)
                                 + " of your queued jobs " + (outdated == 1 ? "was" : "were")
                                 + " submitted. Jobs run the version that is there when"
-                                + " they start, so pass settings as arguments, or give each job its own file.",
+                                + " they start, so pass settings as arguments, or freeze the code with --snapshot.",
                 obstacle.isEmpty() ? "" : "Warning: This job won't stay queued in a reboot. " + obstacle);
     }
 
