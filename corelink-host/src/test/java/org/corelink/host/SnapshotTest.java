@@ -72,10 +72,10 @@ class SnapshotTest {
             touch -d yesterday src/model.py; echo staged >new.py; git add new.py; touch -d '2 days ago' src/model.py
             state() { GIT_OPTIONAL_LOCKS=0 git status --porcelain; find .git -type f -exec cksum {} + | sort; }
             state >~/before
-            snap sh -c 'git rev-parse --show-toplevel; git log -1 --format=%s; git add src; echo kept >result'
+            snap sh -c 'git rev-parse --show-toplevel; git log -1 --format=%s; git status -s; git add src; echo kept >result'
             state | cmp - ~/before
             git clean -qfdx; cat .corelink-snapshots/*/result
-            """)).isEqualTo("~/project/COPY\nfirst\nkept");
+            """)).isEqualTo("~/project/COPY\nfirst\n?? new.py\nkept");
     }
 
     @ParameterizedTest
@@ -85,6 +85,7 @@ class SnapshotTest {
         echo 1 >outputs/more; echo 1 >sweep.log              | 1
         echo 1 >.corelink-snapshots/$(ls .corelink-snapshots)/new.py | 1
         echo new >src/model.py; touch -r .gitignore src/*    | 2
+        snap sh -c 'rm outputs; mkdir outputs'               | 2
         chmod +x src/model.py                                | 2
         mv src/model.py src/other.py                         | 2
         echo edited >$(echo .corelink-snapshots/*)/src/model.py | 2
@@ -164,6 +165,10 @@ class SnapshotTest {
         touch data/run.py; snap true data/run.py                     | data/run.py is ignored by Git
         touch ~/run.py; snap true ../run.py                          | is outside the project
         touch data/__init__.py; snap true                            | jobs use the original: data
+        echo 'sys.path.insert(0, "data/dep")' >t.py; snap true       | jobs use the original: data
+        echo 'import data' >t.py; touch data/load.py; snap true      | jobs use the original: data
+        mkdir data/dep; PYTHONPATH=$PWD/data/dep snap true           | jobs use the original: data/dep
+        echo 'import data' >t.py; snap true                          | ``
         echo 'cd ~/project' >t.sh; snap true                         | Use a relative path in: t.sh
         echo "path.append('$PWD/src')" >t.py; snap true              | Use a relative path in: t.py
         echo "open('$PWD/data/train') # $PWD" >t.py; snap true       | ``
@@ -197,19 +202,24 @@ class SnapshotTest {
         assertThat(run("""
             truncate -s 11M weights; git add weights; git commit -qm weights
             cp -a ~/project ~/stale; git mv src/model.py src/net.py; echo new >src/net.py; truncate -s 12M weights
+            git commit -qam second; mkdir logs
             copy=$(snap pwd); $tool send $copy >~/sent
             cd; rm -rf project; mv stale project; cd project; echo theirs >data/train; mkdir own
             head -c -9 ~/sent | $tool receive $copy 2>&1 || copies
             $tool receive $copy <~/sent; $tool link $copy
-            cd $copy; ls src; cat src/net.py data/train; readlink own
+            cd $copy; ls src; cat src/net.py data/train; readlink own; git log --format=%s; git status -s; ls -d logs
             """).lines())
                 .containsExactly(
                         "corelink: The snapshot is incomplete or damaged. Submit the job again.",
                         "0",
-                        "Large files don't travel, and these are missing or have another size there: weights",
+                        "warning Large files don't travel, and these are missing or have another size there: weights",
+                        "results outputs",
                         "net.py",
                         "new",
                         "theirs",
-                        "~/project/own");
+                        "~/project/own",
+                        "second",
+                        "?? own",
+                        "logs");
     }
 }

@@ -248,6 +248,8 @@ class OvernightSweepIT {
                 .containsPattern("\nws3/[0-9]+$");
         assertThat(carla("for i in 1 2; do corelink run -d --node ws1,ws2 sh train.sh 0; done"))
                 .matches("ws2/[0-9]+\nws2/[0-9]+");
+        assertThat(carla("echo >>model.sh; corelink run -d --node ws2 sh train.sh 0; git checkout -q model.sh"))
+                .contains("ws2 has the same commit, but other uncommitted changes");
         assertThat(carla("cd /srv/group; corelink run -d --node ws1,ws2 true"))
                 .contains("Skipping ws2. You can't write to /srv/group on ws2, because it belongs to UID 3000");
         assertThat(carla("touch data/extra; corelink run -d --snapshot --node ws1,ws2 cat data/extra"))
@@ -281,7 +283,9 @@ class OvernightSweepIT {
                         + " cat outputs/" + seed + " beside-" + seed))
                 .isEqualTo("ws3\nws3");
         String rerun = "id=$(corelink rerun " + stale + "); corelink wait $id >/dev/null; corelink logs $id";
-        assertThat(carla(rerun)).contains("as it is on ws1 now").endsWith("edited code, data of ws3");
+        assertThat(carla(rerun))
+                .contains("as it is on ws1 now", "Results stay on ws3")
+                .endsWith("edited code, data of ws3");
         assertThat(ws3.runAs("carla", rerun)).contains("same code as before").endsWith("new code, data of ws3");
         assertThat(carla("corelink run --snapshot --node ws3 sh train.sh 0")).endsWith("edited code, data of ws3");
         assertThat(ws3.runAs("carla", "corelink jobs --long " + stale)).containsPattern("\nCommit +[0-9a-f]{7}\n");

@@ -47,7 +47,9 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
             return table.tagged(jobs.forwarded(arguments.words()));
         }
         if (!JobLookup.areIds(arguments.words())) {
-            return arguments.has(JobSyntax.ALL_LOGS) ? newestTable().ofSearch() : search();
+            return arguments.has(JobSyntax.ALL_LOGS)
+                    ? newestTable().ofSearch()
+                    : new LogsAction(jobs.afterArrivals(), arguments, processes).search();
         }
         Optional<Instant> since = ClientSteps.since(arguments);
         List<JobId> ids = jobs.locate(
