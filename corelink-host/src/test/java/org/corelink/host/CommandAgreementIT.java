@@ -276,7 +276,8 @@ class CommandAgreementIT {
                 eventually(() -> assertThat(Shell.run(host.in(List.of(
                                 "bash",
                                 "-c",
-                                "XDG_STATE_HOME=" + folder + " " + scripts + "/bin/corelink run "
+                                "cd " + folder + "; git init -q project; cd project; XDG_STATE_HOME=" + folder + " "
+                                        + scripts + "/bin/corelink run "
                                         + (List.of("--output", "--json", "--param", "--dry-run")
                                                         .contains(name)
                                                 ? "-d "

@@ -133,7 +133,7 @@ class CommonToolsIT {
     private static final String PACKAGE = """
         git init -q; printf '.venv\\n*.egg-info\\n__pycache__\\n' >.gitignore
         mkdir -p src/lab; echo 'print("frozen code")' >src/lab/__init__.py
-        printf '[project]\\nname = "lab"\\nversion = "1"\\n' >pyproject.toml
+        printf '[project]\\nname = "lab"\\nversion = "1"\\nrequires-python = ">=3.12"\\n' >pyproject.toml
         export PIP_NO_INDEX=1 UV_OFFLINE=1
         """;
 
