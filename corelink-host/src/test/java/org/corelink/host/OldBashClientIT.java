@@ -19,6 +19,9 @@ class OldBashClientIT extends OtherTools {
     class JobFiles extends JobFileIT {}
 
     @Nested
+    class Snapshots extends SnapshotTest {}
+
+    @Nested
     class Endings extends JobEndingIT {}
 
     @Nested

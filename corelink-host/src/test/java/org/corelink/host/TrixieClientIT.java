@@ -20,6 +20,9 @@ class TrixieClientIT extends OtherTools {
     class JobFiles extends JobFileIT {}
 
     @Nested
+    class Snapshots extends SnapshotTest {}
+
+    @Nested
     class Endings extends JobEndingIT {}
 
     @Nested

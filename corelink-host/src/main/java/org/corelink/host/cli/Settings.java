@@ -51,6 +51,7 @@ final class Settings implements IDefaultValueProvider {
             "share",
             "first",
             "param",
+            "snapshot",
             "tagged",
             "until-over",
             "env",
