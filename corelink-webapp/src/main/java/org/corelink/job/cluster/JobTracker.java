@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +46,7 @@ public final class JobTracker {
     private final Set<String> reported = new HashSet<>();
 
     /** When each user last sent a job from this node to another. */
-    private final Map<String, Instant> lastSent = new ConcurrentHashMap<>();
+    private final Map<String, Instant> lastSent = new HashMap<>();
 
     private @Nullable Instant started;
     private long sampledNanos;
@@ -72,11 +71,11 @@ public final class JobTracker {
     }
 
     /** The job's record will arrive a moment after its ID is printed. */
-    public void onSentElsewhere(String user, Instant now) {
+    public synchronized void onSentElsewhere(String user, Instant now) {
         lastSent.put(user, now);
     }
 
-    public Optional<Instant> lastSentElsewhere(String user) {
+    public synchronized Optional<Instant> lastSentElsewhere(String user) {
         return Optional.ofNullable(lastSent.get(user));
     }
 
