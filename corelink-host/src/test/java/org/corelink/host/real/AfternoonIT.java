@@ -107,7 +107,7 @@ class AfternoonIT {
             }
             await(() -> assertThat(ids(ws1, "queued")).containsExactly(other));
 
-            List<String> outOfMemory = ids(ws1, "out of GPU memory");
+            List<String> outOfMemory = ids(ws1, "cause:out-of-GPU-memory");
             List<String> reruns = ws1.runAs(
                             "anna", "touch thesis/mended; corelink rerun --yes --json cause:oom 2>/dev/null")
                     .lines()
