@@ -24,6 +24,7 @@ class SharedSweepIT {
         parser = argparse.ArgumentParser()
         parser.add_argument("--seed", type=int, default=0)
         parser.add_argument("--batch", type=int, default=64)
+        parser.add_argument("--lr", type=float)
         args, gpu = parser.parse_args(), os.environ["CUDA_VISIBLE_DEVICES"]
         def note(change):
             with open("/srv/ledger", "a") as ledger: ledger.write(f"{change} {gpu} {os.environ['USER']} {args.seed}\\n")
@@ -127,8 +128,8 @@ class SharedSweepIT {
                         .toList();
         assertThat(commands).hasSizeGreaterThan(5);
         try (RealLan lan = new RealLan(directory)) {
-            assertThat(boot(lan).runAs("anna", PYTHON + "set -e\n" + String.join("\n", commands)))
-                    .contains("\"timeLimitSeconds\":3600", "\"exitCode\":0", "Killed ws1/2");
+            assertThat(boot(lan).runAs("anna", PYTHON + "set -e; git init -q\n" + String.join("\n", commands)))
+                    .contains("\"timeLimitSeconds\":3600", "\"exitCode\":0", "lr=3e-4", "Killed ws1/4");
         }
     }
 }
