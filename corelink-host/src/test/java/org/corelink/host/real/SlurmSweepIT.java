@@ -31,7 +31,7 @@ class SlurmSweepIT {
                 open(f"/dev/nvidia{gpu}")
             except OSError as error:
                 return not isinstance(error, PermissionError)
-        name = sys.argv[-1]
+        name = "/".join(sys.argv[2::2]) or sys.argv[-1]
         gpu = [gpu for gpu in range(4) if usable(gpu)][int(os.environ["CUDA_VISIBLE_DEVICES"])]
         place = f"{socket.gethostname()}-{gpu}"
         lock = os.open("lock-" + place, os.O_CREAT, 0o644)
@@ -45,7 +45,7 @@ class SlurmSweepIT {
         while os.path.exists("hold"):
             time.sleep(0.5)
         time.sleep(2)
-        if name == "1e-3" and not os.path.exists("fixed"):
+        if name == "1e-3/2" and not os.path.exists("fixed"):
             raise ValueError("loss is NaN")
         """;
 
@@ -99,30 +99,33 @@ class SlurmSweepIT {
     /** The steps of "Run a sweep overnight", with a real ID in the place of the example's. */
     private static void followSweepGuide(String name, String idPattern) throws IOException {
         String cd = project(name);
+        ws1.run("chown anna /home/" + name);
+        ws1.runAs("anna", cd + "git init -q; echo starts >.gitignore");
         List<String> lines = DocumentedCommands.under("sweep.md", "# Run a sweep overnight");
-        List<String> ids = ws1.runAs("anna", cd + String.join("\n", lines.subList(0, 3)))
+        List<String> ids = ws1.runAs("anna", cd + lines.getFirst() + " 2>/dev/null")
                 .lines()
                 .toList();
-        assertThat(ids).hasSize(3).allMatch(id -> id.matches(idPattern));
-        assertThat(ws1.runAs("anna", lines.get(3).replace("ws2/17", ids.getFirst())))
-                .endsWith("training 1e-4");
+        assertThat(ids).hasSize(6).allMatch(id -> id.matches(idPattern));
+        assertThat(ws1.runAs("anna", lines.get(1).replace("ws2/17", ids.getFirst())))
+                .endsWith("training 1e-4/1");
         assertThat(ws1.tryAs("anna", "corelink wait " + String.join(" ", ids)).exitCode())
                 .isOne();
 
         String failed = ids.getLast();
         try (SshSession morning = hosts.getLast().sshWithTerminal("anna")) {
             morning.type("stty columns 160; "
-                    + String.join("; ", lines.subList(4, 7)).replace("ws2/17", failed));
+                    + String.join("; ", lines.subList(2, 6)).replace("ws2/17", failed));
             await(() -> assertThat(morning.output())
-                    .containsPattern(failed + " .*failed.* lr-1e-3 .*ValueError")
+                    .containsPattern(failed + " +lr=1e-3 seed=2 +failed +ValueError")
+                    .containsPattern(failed + " .*failed.* train.py .*ValueError")
                     .contains("Command    python train.py --lr 1e-3", "training 1e-3", "ValueError: loss is NaN"));
-            morning.type(cd + "touch fixed; " + lines.get(7) + "; corelink wait mine; echo result$?");
+            morning.type(cd + "touch fixed; " + lines.get(6) + "; corelink wait mine; echo result$?");
             await(() -> assertThat(morning.output()).contains("Rerun this job? [y/N]"));
             morning.type("y");
-            await(() -> assertThat(morning.output()).contains("(lr-1e-3) succeeded", "result0"));
+            await(() -> assertThat(morning.output()).contains("(train.py) succeeded", "result0"));
         }
         assertThat(ws1.runAs("anna", cd + "cut -d' ' -f1 starts").lines())
-                .containsExactlyInAnyOrder("1e-4", "3e-4", "1e-3", "1e-3");
+                .containsExactlyInAnyOrder("1e-4/1", "1e-4/2", "3e-4/1", "3e-4/2", "1e-3/1", "1e-3/2", "1e-3/2");
         // A server sends nothing in its first two minutes.
         await(TIMEOUT, () -> assertThat(ws1.run("cat mail")).contains("corelink logs " + failed));
     }
