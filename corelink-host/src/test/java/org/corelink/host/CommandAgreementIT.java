@@ -237,7 +237,8 @@ class CommandAgreementIT {
         Shell.run(
                 "bash",
                 "-c",
-                "mkdir -p $1/lib && cp -r $0/bin $1 && cp $0/lib/{local,run*,job-*,queue,ssh,steps,sweep-*} $1/lib",
+                "mkdir -p $1/lib && cp -r $0/bin $1 && cp"
+                        + " $0/lib/{local,run*,job-*,queue,ssh,steps,sweep-*,snapshot*,node-*} $1/lib",
                 image.toString(),
                 scripts.toString());
         for (String line : List.of(
