@@ -34,6 +34,9 @@ final class FaultyHost {
     /** The console sees all processes of the machine. Those of real GPUs and of other test runs must not have this device of GPU 1 open. */
     private static final long DEVICE = 1_000 + Sandbox.id() % 9_000;
 
+    /** Beyond Linux's limit. If the real process on GPU 1 had a PID that the driver lists, it wouldn't be unlisted. */
+    private static final int UNUSED_PID = 5_000_000;
+
     private final Path folder;
     private final FakeNvml driver;
 
@@ -139,8 +142,9 @@ final class FaultyHost {
     }
 
     private static FakeNode working() {
-        return FakeNode.dataCentre(GPUS)
-                .set("session", 1)
+        FakeNode node = FakeNode.dataCentre(GPUS);
+        IntStream.range(0, GPUS).forEach(gpu -> node.set(gpu, "process.0", (UNUSED_PID + gpu) + " C 2147483648"));
+        return node.set("session", 1)
                 .set(1, "processes", 0)
                 .remove(1, "process.0")
                 .set(1, "util.gpu", 0);
