@@ -33,6 +33,9 @@ class MorningAfterIT {
         if ending == "import":
             import missing_module
         use(gpu)
+        # Each of the first three jobs is a sweep of its own, which wait leaves out once it's over.
+        while not name.startswith("job") and not os.path.exists("submitted"):
+            time.sleep(0.2)
         time.sleep(8 if name.startswith("job") else 20)
         if ending == "memory":
             raise RuntimeError("CUDA out of memory. Tried to allocate 2.00 GiB")
@@ -47,6 +50,7 @@ class MorningAfterIT {
         corelink run -d --name board --search gpu=0 -- sh -c 'tensorboard --logdir . --host 127.0.0.1 & python train.py board crash'
         corelink run -d --name tee -- sh -c 'python train.py tee crash 2>&1 | tee train.log'
         while read -r name ending; do corelink run -d --node any --name $name -- python train.py $name $ending </dev/null; done <plan
+        touch submitted
         """;
 
     private static String ending(int job) {

@@ -176,4 +176,19 @@ public class SetupIT {
         expect(0, type(lab.ws3, after("To start it:", expect(4, lab.ws3.tryAs("anna", "corelink kill 1")))));
         await(() -> lab.assertOneEncryptedCluster());
     }
+
+    @Test
+    @Order(9)
+    void sshAdviceHasTheLoginsPortAndUser() throws IOException {
+        lab.ws2.run("sed -i '1i Port 2222' /etc/ssh/sshd_config; systemctl restart ssh");
+        lab.ws2.run("sed -i s/^admin:/chief:/ /etc/passwd /etc/shadow; gpasswd -a chief sudo");
+        lab.ws1.runAs("admin", "printf 'Host *\\nStrictHostKeyChecking accept-new\\n' >.ssh/config");
+        String setup = "corelink setup ws1 ssh://chief@ws2:2222";
+        String advice = after("To set up the missing ones, run:", expect(0, type(lab.ws1, setup)));
+        assertThat(advice).contains("'Port 2222' 'User chief'");
+        expect(0, type(lab.ws1, advice));
+        assertThat(lab.ws1.runAs("admin", "corelink run --node ws2 -- id -nu 2>/dev/null"))
+                .isEqualTo("chief");
+        assertThat(expect(0, type(lab.ws1, setup))).contains("Your jobs can use all these nodes");
+    }
 }
