@@ -138,7 +138,7 @@ class SnapshotTest {
         """)
     void everyKindOfCodeIsFrozen(String layout) throws Exception {
         assertThat(run(layout + "; echo frozen >\"$source\"; snap true; echo later >\"$source\";"
-                        + " cd .corelink-snapshots/*; cat \"$f\""))
+                        + " cd .corelink-snapshots/*; cat <\"$f\""))
                 .isEqualTo("frozen");
     }
 
