@@ -15,8 +15,10 @@ import org.corelink.gossip.MulticastCheck.Sender;
 import org.corelink.gossip.net.NetworkInterfaces;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
+import org.corelink.host.enrolment.Endpoint;
 import org.corelink.host.machine.ClusterFindings;
 import org.corelink.host.machine.ClusterFindings.ClusterSettings;
+import org.corelink.host.machine.ClusterPorts;
 import org.corelink.host.machine.ContainerState.Origin;
 import org.corelink.host.machine.Docker.DockerException;
 import org.corelink.host.machine.Finding;
@@ -179,7 +181,7 @@ final class CheckCommand extends HostCommand {
                     List.of());
             return Stream.concat(Stream.of(skipped, results), cluster.stream()).toList();
         }
-        Requirements requirements = container.requirements(gossip().given().port());
+        Requirements requirements = new Requirements(ports(context), !container.noGpu, container.anyOs);
         HostFacts facts = context.host().facts(requirements, context.runner());
         boolean isRunning = heard.senders().stream().anyMatch(Sender::isOwn);
         HostFacts known = isRunning ? facts.withNode() : facts;
@@ -192,6 +194,30 @@ final class CheckCommand extends HostCommand {
         slurm(context).ifPresent(findings::add);
         findings.addAll(cluster);
         return findings;
+    }
+
+    private ClusterPorts ports(CommandContext context) {
+        boolean hasJoined;
+        try {
+            hasJoined = context.store().enrolment(context.localNames()).membership().isPresent();
+        } catch (IOException | StoreException _) {
+            // The findings about other nodes report it. Until then, all ports count.
+            hasJoined = false;
+        }
+        return new ClusterPorts(
+                container.port,
+                gossip().given().port(),
+                configuredPort(context, "invite-port").orElse(Endpoint.DEFAULT_PORT),
+                configuredPort(context, "ca-port").orElse(Endpoint.CA_PORT),
+                hasJoined);
+    }
+
+    private static Optional<Integer> configuredPort(CommandContext context, String setting) {
+        return context.settings()
+                .of(setting)
+                .map(Settings.Setting::argument)
+                .filter(text -> text.matches("[0-9]{1,5}"))
+                .map(Integer::valueOf);
     }
 
     /** Checks for the server that runs without Docker, else for the container, else for the service, else for what Docker allows. */

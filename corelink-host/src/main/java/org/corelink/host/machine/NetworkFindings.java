@@ -84,14 +84,19 @@ final class NetworkFindings {
     }
 
     private static Finding firewall(NetworkFacts network, Requirements requirements) {
-        if (network.ufw().isSuccess() && Firewall.isUfwActive(network.ufw().text())) {
-            return Firewall.isAllowedByUfw(network.ufw().text(), requirements)
-                    .map(open ->
-                            open ? Finding.ok(FIREWALL, "ufw allows CoreLink") : closed("ufw", network, requirements))
-                    .orElseGet(() -> Finding.warn(
-                            FIREWALL,
-                            "Can't tell whether ufw allows CoreLink, because some rules use application profiles.",
-                            "To see their ports, run: sudo ufw app info all"));
+        List<Senders> lans = network.lans().entrySet().stream()
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(lan -> lan.getValue().stream().map(range -> Senders.of(lan.getKey(), range)))
+                .toList();
+        List<Firewall> firewalls = Firewall.read(output(network.ufw()), output(network.nft()));
+        List<Firewall.Obstacle> obstacles = firewalls.stream()
+                .flatMap(firewall -> firewall.obstacle(requirements.ports(), lans).stream())
+                .toList();
+        if (!obstacles.isEmpty()) {
+            return closed(obstacles);
+        }
+        if (firewalls.stream().anyMatch(UfwRules.class::isInstance)) {
+            return Finding.ok(FIREWALL, "ufw allows CoreLink");
         }
         Optional<ProgramResult> late = Stream.of(network.ufw(), network.nft())
                 .filter(ProgramResult.TimedOut.class::isInstance)
@@ -105,11 +110,6 @@ final class NetworkFindings {
         if (isRefused(network.ufw()) || isRefused(network.nft())) {
             return Finding.warn(FIREWALL, "Only root can read the rules.", "To check them, run: sudo corelink check");
         }
-        if (network.nft().isSuccess()
-                && Firewall.isNftClosed(network.nft().text())
-                && !Firewall.isAllowedByNft(network.nft().text(), requirements)) {
-            return closed("nftables", network, requirements);
-        }
         return Finding.ok(FIREWALL, "not blocking the LAN");
     }
 
@@ -117,29 +117,15 @@ final class NetworkFindings {
         return asked instanceof ProgramResult.Ended && !asked.isSuccess();
     }
 
-    private static Finding closed(String which, NetworkFacts network, Requirements requirements) {
-        String ports = "TCP " + requirements.port() + " and UDP " + requirements.gossipPort() + " to "
-                + (requirements.gossipPort() + 1);
-        List<List<String>> rules = network.lans().values().stream()
-                .flatMap(List::stream)
-                .distinct()
-                .flatMap(lan -> Stream.of(
-                        rule(lan.toString(), Integer.toString(requirements.port()), "tcp"),
-                        rule(lan.toString(), requirements.gossipPort() + ":" + (requirements.gossipPort() + 1), "udp")))
-                .toList();
-        if (!which.equals("ufw") || rules.isEmpty()) {
-            return Finding.warn(
-                    FIREWALL,
-                    which + " is blocking CoreLink's ports.",
-                    "Allow " + ports + " from the LAN in your firewall rules.");
-        }
-        String commands =
-                rules.stream().map(rule -> "sudo " + String.join(" ", rule)).collect(Collectors.joining("; "));
-        return Finding.warn(FIREWALL, which + " is blocking CoreLink's ports.", "Allow " + ports + ": " + commands)
-                .fixedBy(rules);
+    private static String output(ProgramResult result) {
+        return result.isSuccess() ? result.text() : "";
     }
 
-    private static List<String> rule(String lan, String ports, String protocol) {
-        return List.of("ufw", "allow", "proto", protocol, "from", lan, "to", "any", "port", ports);
+    private static Finding closed(List<Firewall.Obstacle> obstacles) {
+        Firewall.Obstacle all = Firewall.Obstacle.merge(obstacles);
+        String advice = all.commands().isEmpty()
+                ? "Allow these ports from the LAN in your firewall rules."
+                : "To open CoreLink's ports for the LAN, run: " + all.commandLine();
+        return Finding.warn(FIREWALL, all.text(), advice).fixedBy(all.commands());
     }
 }

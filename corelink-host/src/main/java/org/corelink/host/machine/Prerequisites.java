@@ -3,6 +3,7 @@ package org.corelink.host.machine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.corelink.host.enrolment.Endpoint;
 import org.corelink.host.machine.Finding.Severity;
 import org.corelink.host.machine.HostFacts.ProcessFacts;
 import org.corelink.node.syscall.ExitStatuses;
@@ -169,5 +170,18 @@ public final class Prerequisites {
      * @param gpus whether the container uses GPUs
      * @param anyOs whether a system other than Ubuntu is accepted
      */
-    public record Requirements(int port, int gossipPort, boolean gpus, boolean anyOs) {}
+    public record Requirements(ClusterPorts ports, boolean gpus, boolean anyOs) {
+        /** For a node that may become the CA node, with the default ports for that. */
+        public Requirements(int port, int gossipPort, boolean gpus, boolean anyOs) {
+            this(new ClusterPorts(port, gossipPort, Endpoint.DEFAULT_PORT, Endpoint.CA_PORT, false), gpus, anyOs);
+        }
+
+        public int port() {
+            return ports.https();
+        }
+
+        public int gossipPort() {
+            return ports.gossip();
+        }
+    }
 }

@@ -310,7 +310,7 @@ class PrerequisitesTest {
         assertThat(finding.severity()).isEqualTo(Severity.WARN);
         assertThat(finding.fix())
                 .containsExactly(
-                        List.of("ufw", "allow", "proto", "tcp", "from", "192.168.1.0/24", "to", "any", "port", "443"),
+                        List.of("ufw", "allow", "proto", "tcp", "from", "192.168.1.0/24", "to", "any", "port", "443,47102,47103"),
                         List.of(
                                 "ufw",
                                 "allow",
@@ -321,7 +321,7 @@ class PrerequisitesTest {
                                 "to",
                                 "any",
                                 "port",
-                                "47100:47101"));
+                                "47100,47101"));
     }
 
     @Test
