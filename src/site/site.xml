@@ -42,6 +42,7 @@
       <item name="Move to Slurm" href="slurm.html"/>
       <item name="Slurm and Kubernetes" href="schedulers.html"/>
       <item name="Upgrades and backups" href="upgrade.html"/>
+      <item name="Repair a cluster" href="repair.html"/>
       <item name="Troubleshooting" href="troubleshooting.html"/>
     </menu>
     <menu name="Reference">

@@ -19,8 +19,7 @@ public enum Condition {
      * sender has, or was evicted. Who sends them is not known.
      */
     UNKNOWN_KEY(
-            "another node uses a cluster key that this node doesn't have, so one of the two missed a key rotation or"
-                    + " was evicted"),
+            "another node uses a cluster key that this node doesn't have, so one of the two missed a change of keys"),
     /** The gossip thread has met an error; the log says which. */
     DEGRADED("cluster traffic is degraded by an internal error (see the log)");
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.host.real.SetupIT;
+import org.corelink.host.real.SetupRepairIT;
 import org.corelink.host.release.DocumentedCommands;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
@@ -43,6 +44,8 @@ class DocumentedLinesIT {
             Map.entry("--rerun", JobFileIT.class),
             Map.entry("--setup", SetupIT.class),
             Map.entry("--role", SetupIT.class),
+            Map.entry("--remove", SetupRepairIT.class),
+            Map.entry("--release", SetupRepairIT.class),
             Map.entry("--demo", DemoIT.class),
             Map.entry("--encrypt", LiveEncryptionIT.class),
             Map.entry("--evict", SealedClusterIT.class),

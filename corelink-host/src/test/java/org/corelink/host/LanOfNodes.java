@@ -46,6 +46,13 @@ public final class LanOfNodes implements AutoCloseable {
         return connect(name, number);
     }
 
+    /** Frees a node's name and address. */
+    public void detach(String name) throws IOException {
+        ip("-n", BRIDGE, "link", "delete", name);
+        ip("netns", "delete", namespace(name));
+        namespaces.remove(namespace(name));
+    }
+
     private String connect(String name, int number) throws IOException {
         String namespace = namespace(name);
         ip("-n", namespace, "link", "set", "lo", "up");

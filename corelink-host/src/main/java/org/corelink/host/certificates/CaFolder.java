@@ -29,7 +29,8 @@ final class CaFolder {
 
     private static final String ADVICE =
             "Restore the CA from a backup, or move the directory aside. CoreLink will then create a new CA, which"
-                    + " you'll need to install in every browser.";
+                    + " you'll need to install in every browser. In a cluster, run 'corelink setup --new-ca' with the"
+                    + " names of all nodes instead.";
 
     private final Path folder;
     private final GuardedFiles files;

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  * ca/ca.crt, ca/ca.key          the CA; former.crt is its certificate before the last renewal
  * ca/ca-history.crt             all versions of its certificate; each node has a copy
  * issued/<host>.crt             the certificates of nodes that have joined this CA
+ * issued/<host>.evicted         marks an evicted node
  * issued/<host>.keys            which keys of the cluster such a node has received last
  * hosts                         which folder in nodes/ and data/ belongs to which host
  * nodes/<host>/current          link to the folder with the newest node.crt, node.key and a copy of ca.crt;
@@ -162,6 +163,37 @@ public final class CertificateStore {
     /** As {@link #ensure}, or {@link #reissue} if {@code isRequested}, but a certificate of this node's own CA lasts two more years. */
     public NodeCertificate ensureForContainer(HostNames host, boolean isRequested) throws StoreException {
         return folder.locked(() -> provide(host, isRequested ? "requested" : null, true));
+    }
+
+    /**
+     * Makes this node the CA node of a new cluster, which shares no key with its former one. The keys change first, so a node that is
+     * interrupted still counts as one whose CA is lost.
+     *
+     * @return the directory with the former keys and certificates
+     * @throws StoreException if this node has no keys, or writing fails
+     */
+    public Path replaceCa(HostNames host) throws StoreException {
+        Instant now = clock.instant();
+        Path backup = groupKeys(host).startOver(now);
+        return folder.locked(() -> {
+            NodeFolder node = nodeFolder(host);
+            // A joined node's own CA has never been the cluster's, and can be that of others in a shared home.
+            for (String name : node.issuer().isPresent() ? List.of("issued") : List.of("issued", "ca")) {
+                if (exists(folder.resolve(name))) {
+                    Files.move(folder.resolve(name), backup.resolve(name));
+                }
+            }
+            if (!caFolder.exists()) {
+                caFolder.save(authority.create(host.name(), NameConstraints.around(host), now));
+            }
+            caFolder.renewIfDue(authority, now);
+            KeyedCertificate ca = caFolder.load(now);
+            String name = URLDecoder.decode(hosts.claim(host), StandardCharsets.UTF_8);
+            CertificateNames names = CertificateNames.of(host, caFolder.constraints(ca)).withCommonName(name);
+            node.leaveCa();
+            node.save(authority.issue(ca, names, now, node.nextLifetime()), now);
+            return backup;
+        });
     }
 
     /** The node's certificate as it is, without any check or renewal. */

@@ -28,7 +28,12 @@ public final class CertificateValidation {
 
     /** The next step for a node that must join again. */
     static final String JOIN_AGAIN =
-            " To rejoin, run 'corelink invite' on the CA node and paste its join command on the rejected node.";
+            " To rejoin, run 'corelink setup' with the names of the CA node and the rejected node. Without the service, run"
+                    + " 'corelink invite' on the CA node, and paste its join command.";
+
+    /** The next step if the CA node doesn't come back. */
+    public static final String IF_CA_IS_LOST = " If the CA is lost, restore its backup, or run 'corelink setup"
+            + " --new-ca' with the names of all nodes.";
 
     private CertificateValidation() {}
 
@@ -76,7 +81,7 @@ public final class CertificateValidation {
         return nodeName(presented).orElseThrow(() -> new RejectedException("The certificate has no node name."));
     }
 
-    private static boolean isSignedBy(X509Certificate presented, X509Certificate ca) {
+    public static boolean isSignedBy(X509Certificate presented, X509Certificate ca) {
         try {
             presented.verify(ca.getPublicKey());
             return presented.getIssuerX500Principal().equals(ca.getSubjectX500Principal());

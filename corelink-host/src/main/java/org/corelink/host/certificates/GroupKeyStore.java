@@ -220,6 +220,11 @@ public final class GroupKeyStore {
         });
     }
 
+    /** Like {@link #replaceCluster}, with the keys of a new cluster. The mode stays. */
+    Path startOver(Instant now) throws StoreException {
+        return replaceCluster(Keyring.of(random.nextLong(), newKey(FIRST_EPOCH, random)), require().mode(), now);
+    }
+
     private Sealing writeJoined(Keyring keyring, Mode received) throws StoreException, IOException {
         // An interrupted join can leave the cluster's keys without a mode.
         boolean isInterrupted = Files.exists(file())

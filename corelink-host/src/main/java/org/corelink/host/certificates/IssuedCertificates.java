@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.corelink.host.certificates.CertificateStore.StoreException;
 import org.corelink.shared.Impure;
@@ -25,6 +26,13 @@ final class IssuedCertificates {
     static final int MAX_PER_NODE = 8;
 
     private static final String SUFFIX = ".crt";
+
+    /** Marks an evicted node until it joins again. */
+    private static final String EVICTED = ".evicted";
+
+    /** Says that no release without those marks has had joined nodes here. So an unknown node has joined after a backup. */
+    private static final String ALL_EVICTIONS_MARKED = "all-evictions-marked";
+
     private static final String ADVICE = "Move it aside, then run 'corelink invite' here so the node can rejoin.";
 
     private final Path folder;
@@ -37,7 +45,11 @@ final class IssuedCertificates {
 
     /** Makes a certificate the only valid one of a node. */
     void replace(String name, X509Certificate certificate) throws IOException, GeneralSecurityException {
+        if (!Files.exists(folder)) {
+            files.publish(folder, Map.of(ALL_EVICTIONS_MARKED, ""));
+        }
         write(name, List.of(certificate));
+        Files.deleteIfExists(evictionMark(name));
     }
 
     /** Adds a certificate. The one that the node is using is never dropped to make room. */
@@ -71,8 +83,18 @@ final class IssuedCertificates {
         }
     }
 
-    void delete(String name) throws IOException {
+    void evict(String name) throws IOException {
+        files.createFolder(folder);
+        files.replace(evictionMark(name), "");
         Files.deleteIfExists(file(name));
+    }
+
+    boolean isEvicted(String name) {
+        return Files.exists(evictionMark(name));
+    }
+
+    private Path evictionMark(String name) {
+        return folder.resolve(CertificateStore.fileName(name) + EVICTED);
     }
 
     private void write(String name, List<X509Certificate> certificates) throws IOException, GeneralSecurityException {

@@ -164,7 +164,7 @@ public final class JoinedNodes {
     public Keyring evict(String name) throws StoreException {
         return store.locked(() -> {
             Keyring renewed = keys.replaceAll();
-            issued.delete(name);
+            issued.evict(name);
             deliveries.delete(name);
             return renewed;
         });
@@ -175,8 +175,11 @@ public final class JoinedNodes {
                 .orElseThrow(() -> new RejectedException("The certificate has no node name."));
     }
 
-    private static RejectedException invalid(String name) {
-        return new RejectedException("This certificate is no longer valid because " + name
-                + " was evicted or has since rejoined." + CertificateValidation.JOIN_AGAIN);
+    private RejectedException invalid(String name) {
+        String cause = issued.isEvicted(name)
+                ? "This certificate is no longer valid because " + name + " was evicted."
+                : "The CA has no record of this certificate of " + name
+                        + ". Likely cause: the CA was restored from an older backup, or " + name + " has rejoined.";
+        return new RejectedException(cause + CertificateValidation.JOIN_AGAIN);
     }
 }

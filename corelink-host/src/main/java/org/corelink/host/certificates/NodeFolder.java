@@ -251,6 +251,13 @@ final class NodeFolder {
         Files.setLastModifiedTime(folder.resolve(CA_SERVER), FileTime.from(now));
     }
 
+    /** Removes what only a joined node has, beside its pair. */
+    void leaveCa() throws IOException {
+        Files.deleteIfExists(folder.resolve(CA_SERVER));
+        Files.deleteIfExists(folder.resolve(SiteCertificate.SHORT_NAME_FILE));
+        finishJoin();
+    }
+
     void saveCaServer(String address) throws IOException {
         files.createFolder(folder);
         files.replace(folder.resolve(CA_SERVER), address + "\n");

@@ -6,6 +6,7 @@ import org.corelink.feature.admin.Eviction.RefusedEvictionException;
 import org.corelink.host.enrolment.StoreEviction;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.shared.text.ShellWord;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -37,6 +38,7 @@ final class EvictCommand extends HostCommand {
                 + "). If CoreLink is running on this node, it switches to them within seconds.");
         result.consequences().forEach(terminal::print);
         terminal.print(
-                evicted + " now counts as offline. To end that alert, click Remove under Admin > Nodes on each node.");
+                evicted + " now counts as offline. To end that alert, run this without sudo in a minute: corelink remove "
+                        + ShellWord.of(evicted));
     }
 }

@@ -1,5 +1,6 @@
 package org.corelink.host.cli;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.corelink.job.reservation.ReservationSyntax;
@@ -10,7 +11,16 @@ final class Habits {
 
     private static final String FIRST = "To put a job ahead of your other ones, use 'corelink edit ID --first'.";
 
+    private static final String RETIRE = "To take a retired node off the list, use 'corelink remove NODE'.";
+
     private Habits() {}
+
+    /** An operand that isn't a job's ID never leads to {@code kill}. */
+    static Optional<String> ofCommand(String word, List<String> operands) {
+        boolean isForNode = word.matches("rm|del|delete")
+                && operands.stream().anyMatch(operand -> !operand.startsWith("-") && !JOB_ID.matcher(operand).matches());
+        return isForNode ? Optional.of(RETIRE) : ofCommand(word);
+    }
 
     static Optional<String> ofCommand(String word) {
         return Optional.ofNullable(
@@ -30,8 +40,10 @@ final class Habits {
                         "To run a command on free GPUs, use 'corelink run'. With -d, it's queued in the background.";
                     case "alloc", "salloc", "book", "lock" -> "To reserve GPUs, use 'corelink reserve'.";
                     case "unreserve", "unlock" -> "To release a reservation, use 'corelink release'.";
-                    case "scancel", "rm", "remove", "delete", "qdel", "bkill" ->
-                        "To kill or cancel a job, use 'corelink kill'.";
+                    case "scancel", "qdel", "bkill" -> "To kill or cancel a job, use 'corelink kill'.";
+                    case "rm", "del", "delete" -> RETIRE + " To kill or cancel a job, use 'corelink kill'.";
+                    case "retire", "forget", "leave", "decommission" -> RETIRE;
+                    case "uninstall", "purge" -> "To uninstall CoreLink, follow Install > Uninstall in the manual.";
                     case "log", "tail", "follow", "attach", "sattach" -> "To read a job's output, use 'corelink logs'.";
                     case "info", "alerts", "health" -> "For an overview with active alerts, run 'corelink status'.";
                     case "up", "daemon", "server" ->

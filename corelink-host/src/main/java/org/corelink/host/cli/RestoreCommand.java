@@ -7,8 +7,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.host.certificates.CertificateStore;
 import org.corelink.host.certificates.CertificateStore.StoreException;
+import org.corelink.host.certificates.Enrolment;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.cli.DataArchive.ArchiveException;
 import org.corelink.host.machine.HostFacts.InvokingUser;
@@ -105,7 +108,33 @@ final class RestoreCommand extends HostCommand {
         terminal.print("Restored to " + folder + ". "
                 + (container.isPresent() ? "Now create the container with this volume." : nextStep(context)));
         terminal.print("Don't run it on the old machine as well. Two machines can't share one node identity.");
+        if (isArchive) {
+            adviseRejoin(context, store, host);
+        }
         return ExitCode.DONE;
+    }
+
+    /** A backup lacks the certificates and keys that its nodes have got since. */
+    private static void adviseRejoin(CommandContext context, CertificateStore store, HostNames host)
+            throws StoreException {
+        Optional<String> issuer = store.enrolment(host).membership().map(Enrolment.CaMembership::issuer);
+        List<String> others = issuer.isPresent() ? List.of(issuer.get()) : store.joinedNodes(host).names();
+        if (others.isEmpty()) {
+            return;
+        }
+        Terminal terminal = context.terminal();
+        if (issuer.isEmpty()) {
+            terminal.print("If you have evicted a node since this backup, evict it again.");
+        }
+        if (!context.settings().data().isOfService(context.host())) {
+            terminal.print("A node that has renewed its certificate since this backup has to join again, with an"
+                    + " invitation from " + issuer.orElse("this node") + ".");
+            return;
+        }
+        terminal.print("To start it and reconnect all nodes, run this without sudo: " + context.host().command() + " setup "
+                + Stream.concat(Stream.of(host.name()), others.stream())
+                        .map(ShellWord::of)
+                        .collect(Collectors.joining(" ")));
     }
 
     /** The name of the backup on the host. Where it is mounted, that is unknown. */

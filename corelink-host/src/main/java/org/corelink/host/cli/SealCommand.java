@@ -49,8 +49,17 @@ final class SealCommand extends HostCommand {
     @Option(names = "--force", description = "With --all, continue even if some nodes haven't joined.")
     private boolean force;
 
+    @Option(
+            names = "--new-ca",
+            description = "Replace a lost CA with one on this node, and back up the old keys. The other nodes then join with"
+                    + " --merge. For the service, 'corelink setup --new-ca' does all of it.")
+    private boolean newCa;
+
     @Override
     void check(Host host) {
+        if (newCa && all) {
+            throw invalid("--new-ca can't be combined with --all. Let the other nodes join first.");
+        }
         if (force && !all) {
             throw invalid("--force requires --all");
         }
@@ -69,6 +78,9 @@ final class SealCommand extends HostCommand {
         if (all) {
             return orderAll(context, store, names);
         }
+        if (newCa) {
+            return replaceCa(context, store);
+        }
         if (!mayCreateKeys(context, store.groupKeys(names))) {
             return ExitCode.FAILED;
         }
@@ -83,6 +95,19 @@ final class SealCommand extends HostCommand {
                     case OPEN ->
                         "The keys are still there. To turn encryption back on, run: corelink encrypt --gossip mixed";
                 });
+        return ExitCode.DONE;
+    }
+
+    private static ExitCode replaceCa(CommandContext context, CertificateStore store) throws IOException, StoreException {
+        Terminal terminal = context.terminal();
+        if (terminal.isInteractive()
+                && !terminal.confirm("This node won't see the others until they have joined again. Replace the CA?")) {
+            terminal.printError("Nothing was changed.");
+            return ExitCode.FAILED;
+        }
+        terminal.print("This node is now the CA node. The former keys are in " + store.replaceCa(context.names()) + ".");
+        terminal.print("Next, run 'corelink invite' here, and paste its command with --merge on each other node."
+                + " Browsers need the new CA certificate: corelink get-ca");
         return ExitCode.DONE;
     }
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
                 "Uses your own SSH and sudo on Debian or Ubuntu. It checks all nodes, prints its plan and asks before"
                         + " it changes anything. Run it again to add, upgrade or repair nodes, or to continue after an"
                         + " interruption. Running and queued jobs go on.",
-        footer = {"corelink setup ws1 ws2 ws3", "corelink setup --dry-run ws1 root@10.0.0.7", "corelink setup"})
+        footer = {"corelink setup ws1 ws2 ws3", "corelink setup --dry-run ws1 root@10.0.0.7", "corelink setup --new-ca ws1 ws2 ws3", "corelink setup"})
 final class SetupCommand extends HostCommand {
     private static final int MAX_NODES = 254;
 
@@ -60,6 +60,19 @@ final class SetupCommand extends HostCommand {
     @Option(names = "--new-cluster", description = "Create a cluster even if the network already has an encrypted one.")
     private boolean newCluster;
 
+    @Option(
+            names = "--new-ca",
+            description = "Replace a lost CA with a new one on the first node. Name all nodes. Jobs go on, and browsers"
+                    + " need the new certificate.")
+    private boolean newCa;
+
+    @Option(
+            names = "--readmit",
+            paramLabel = "NODE",
+            split = ",",
+            description = "Let this evicted node rejoin without a question. --yes alone doesn't.")
+    private List<String> readmitted = new ArrayList<>();
+
     @Override
     void check(Host host) {
         if (targets.size() > MAX_NODES) {
@@ -88,8 +101,8 @@ final class SetupCommand extends HostCommand {
             return ExitCode.PREREQUISITE_MISSING;
         }
         try (SetupNodes nodes = new SetupNodes(terminal, targets)) {
-            ClusterSetup setup = new ClusterSetup(
-                    nodes, terminal, readPackages(context.runner()), commandLine(context, nodes), newCluster);
+            ClusterSetup.Options options = new ClusterSetup.Options(commandLine(context, nodes), newCluster, newCa, readmitted);
+            ClusterSetup setup = new ClusterSetup(nodes, terminal, readPackages(context.runner()), options);
             nodes.connect(
                     context.host().application().orElseThrow().resolve("lib"),
                     context.localNames().name(),
@@ -118,7 +131,13 @@ final class SetupCommand extends HostCommand {
 
     private static ExitCode apply(ClusterSetup setup, Terminal terminal) throws InterruptedException {
         try {
-            return setup.apply() ? ExitCode.DONE : ExitCode.INCOMPLETE;
+            setup.confirmEvicted();
+            boolean isEncrypted = setup.apply();
+            setup.keptOut().forEach(terminal::printError);
+            if (!setup.keptOut().isEmpty()) {
+                return ExitCode.FAILED;
+            }
+            return isEncrypted ? ExitCode.DONE : ExitCode.INCOMPLETE;
         } catch (SetupException e) {
             terminal.printProgress(String.valueOf(e.getMessage()));
             terminal.printError("Setup isn't finished. To continue, run the same command again.");
@@ -130,6 +149,7 @@ final class SetupCommand extends HostCommand {
         return context.host().command() + " setup"
                 + (yes && !context.terminal().isInteractive() ? " --yes" : "")
                 + (dryRun ? " --dry-run" : "")
+                + (newCa ? " --new-ca" : "")
                 + packages.stream()
                         .map(file -> " --package " + ShellWord.of(file))
                         .collect(Collectors.joining())

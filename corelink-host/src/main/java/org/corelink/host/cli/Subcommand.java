@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.corelink.feature.admin.RemoveAction;
 import org.corelink.feature.admin.users.RoleAction;
 import org.corelink.job.command.JobSyntax;
 import org.corelink.job.reservation.ReservationSyntax;
@@ -58,6 +59,7 @@ enum Subcommand {
     CHECK("check", Group.ADMIN, "Check this node's prerequisites and network", CheckCommand::new),
     CONFIG("config", Group.ADMIN, "Show the current settings and where they come from", ConfigCommand::new),
     ROLE(RoleAction.SYNTAX, Group.ADMIN),
+    REMOVE(RemoveAction.SYNTAX, Group.ADMIN),
     DRAIN(ReservationSyntax.DRAIN, Group.ADMIN),
     UNDRAIN(ReservationSyntax.UNDRAIN, Group.ADMIN),
     MAY_RESTART("may-restart", Group.ADMIN, "Hold this node for a reboot, if that is safe now", MayRestartCommand::new),
@@ -153,7 +155,7 @@ enum Subcommand {
 
     /** {@code --wait} is an option of {@code may-restart}. */
     boolean hasFlagForm() {
-        return this != WAIT && this != KILL && this != RERUN && this != ROLE && this != SETUP;
+        return this != WAIT && this != KILL && this != RERUN && this != ROLE && this != REMOVE && this != SETUP;
     }
 
     /** Whether its standard output has next steps, and no text of users. */
@@ -164,7 +166,7 @@ enum Subcommand {
 
     /** Whether it can stop work, or replace data or keys. */
     boolean isDestructive() {
-        return EnumSet.of(KILL, STOP, RESTART, EVICT, RESTORE, DRAIN, RELEASE, REGEN_CERT)
+        return EnumSet.of(KILL, STOP, RESTART, EVICT, RESTORE, DRAIN, RELEASE, REGEN_CERT, REMOVE)
                 .contains(this);
     }
 

@@ -32,7 +32,11 @@ final class UsageErrors {
                 .findFirst();
         Optional<String> word = invocation.firstWord();
         if (word.isPresent() && (option.isEmpty() || arguments.indexOf(word.get()) < arguments.indexOf(option.get()))) {
-            return "Unknown command '" + word.get() + "'." + suggestCommand(word.get(), program);
+            List<String> operands = arguments.subList(arguments.indexOf(word.get()) + 1, arguments.size());
+            return "Unknown command '" + word.get() + "'."
+                    + Habits.ofCommand(word.get().toLowerCase(Locale.ROOT), operands)
+                            .map(" "::concat)
+                            .orElseGet(() -> suggestCommand(word.get(), program));
         }
         return option.map(unknown -> "Unknown option '" + unknown + "'." + suggestCommand(name(unknown), program))
                 .orElseGet(() -> "Missing command, such as status, nodes or serve."

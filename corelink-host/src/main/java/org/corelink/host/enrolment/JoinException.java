@@ -1,5 +1,6 @@
 package org.corelink.host.enrolment;
 
+import org.corelink.host.certificates.CertificateValidation;
 import org.corelink.host.certificates.RequestRules.RejectedException;
 import org.corelink.shared.files.ErrorText;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +32,10 @@ public final class JoinException extends Exception {
     static JoinException noCaAt(Endpoint address, String issuer, Throwable cause) {
         return new JoinException(
                 "The CA node " + issuer + " isn't responding at " + address + " (" + ErrorText.of(cause)
-                        + "). This node keeps its current certificate and keys. Check that 'corelink serve' or"
-                        + " 'corelink agent' is running on "
-                        + issuer
-                        + " and that the port is open. If its address or --ca-port has changed, run: corelink"
-                        + " regen-cert --ca-server HOST:PORT",
+                        + "). This node keeps its current certificate and keys. Check that CoreLink is running on " + issuer
+                        + " (with a container, 'corelink agent'), and that the port is open. If its address or"
+                        + " --ca-port has changed, run 'corelink regen-cert --ca-server HOST:PORT'."
+                        + CertificateValidation.IF_CA_IS_LOST,
                 true,
                 cause);
     }

@@ -76,8 +76,8 @@ public final class KeyDistribution {
                     name + " is offline (" + last + "). It will fetch the new keys when CoreLink starts there.";
                 case UNKNOWN ->
                     name + " hasn't fetched the new keys (" + last
-                            + "). Can't tell whether it's online, because CoreLink isn't running on this node. Run"
-                            + " 'corelink serve' or 'corelink start' here.";
+                            + "). Can't tell whether it's online, because CoreLink isn't running on this node."
+                            + " Start it here.";
             };
         }
     }

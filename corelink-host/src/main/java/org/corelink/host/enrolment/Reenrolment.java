@@ -112,8 +112,8 @@ public final class Reenrolment {
         return Optional.of("This node hasn't received keys from the CA node " + issuer
                 + last.map(time -> " since " + time.truncatedTo(ChronoUnit.SECONDS))
                         .orElse("")
-                + ". If the cluster's keys have changed, it can't see the other nodes. Check that 'corelink"
-                + " serve' or 'corelink agent' is running on both nodes. To fetch the keys now or see why it"
+                + ". If the cluster's keys have changed, it can't see the other nodes. Check that CoreLink"
+                + " is running on both nodes (with a container, 'corelink agent'). To fetch the keys now or see why it"
                 + " fails, run: corelink regen-cert");
     }
 

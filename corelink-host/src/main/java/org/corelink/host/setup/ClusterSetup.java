@@ -4,12 +4,14 @@ import static org.corelink.shared.text.Plural.counted;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.feature.terminal.SetupState;
 import org.corelink.gossip.Mode;
+import org.corelink.host.setup.Membership.Standing;
 import org.corelink.host.setup.NodeShell.Reply;
 import org.corelink.host.setup.SetupPlan.Action;
 import org.corelink.host.terminal.Terminal;
@@ -27,25 +29,35 @@ public final class ClusterSetup {
 
     private final SetupNodes nodes;
     private final Terminal terminal;
-    private final boolean allowsSecondCluster;
+    private final List<PackageFile> packages;
+    private final Options options;
+    private final List<String> keptOut = new ArrayList<>();
     private SetupPlan plan;
 
-    public ClusterSetup(
-            SetupNodes nodes,
-            Terminal terminal,
-            List<PackageFile> packages,
-            String command,
-            boolean allowsSecondCluster) {
+    /**
+     * What the admin has asked for.
+     *
+     * @param command the command line, to which advice appends
+     * @param readmitted evicted nodes that may come back
+     */
+    public record Options(String command, boolean allowsSecondCluster, boolean replacesCa, List<String> readmitted) {}
+
+    public ClusterSetup(SetupNodes nodes, Terminal terminal, List<PackageFile> packages, Options options) {
         this.nodes = nodes;
         this.terminal = terminal;
-        this.allowsSecondCluster = allowsSecondCluster;
-        plan = new SetupPlan(List.of(), packages, command);
+        this.packages = packages;
+        this.options = options;
+        plan = planFor(List.of());
+    }
+
+    private SetupPlan planFor(List<NodeFacts> facts) {
+        return new SetupPlan(facts, packages, options.command, options.replacesCa);
     }
 
     /** Checks all nodes and prints the plan, without changing anything. Returns whether there's something to do. */
     public boolean printPlan() throws SetupException, InterruptedException {
         survey();
-        if (plan.isNewCluster() && !allowsSecondCluster) {
+        if (plan.membership().isNewCluster() && !options.allowsSecondCluster) {
             NodeFacts first = plan.nodes().getFirst();
             nodes.progress(nodes.shell(first), "Looking for an existing cluster...");
             refuseSecondCluster(nodes.shell(first)
@@ -64,7 +76,28 @@ public final class ClusterSetup {
                     node.target(),
                     hardware(node) + " ".repeat(width - hardware(node).length() + 3) + plan.describe(node)));
         }
+        plan.warnings(nodes::commandLine).forEach(terminal::printProgress);
         return !plan.isFinished();
+    }
+
+    /** Leaves out each evicted node that the admin doesn't confirm, by its name or in a question of its own. */
+    public void confirmEvicted() {
+        for (NodeFacts node : plan.nodes()) {
+            boolean isReadmitted = options.readmitted.stream().anyMatch(name -> name.equals(node.target()) || node.isNamed(name));
+            if (plan.standing(node).needsConfirmation()
+                    && !isReadmitted
+                    && !terminal.confirm("Give " + node.target() + " the cluster's keys again?")) {
+                nodes.leaveOut(node);
+                keptOut.add(node.target() + " stays out, because it " + (plan.standing(node) == Standing.EVICTED ? "was" : "may have been")
+                        + " evicted. To let it back in, run: " + plan.command() + " --readmit " + ShellWord.of(node.name()));
+            }
+        }
+        plan = planFor(plan.nodes().stream().filter(nodes::has).toList());
+    }
+
+    /** A sentence for each evicted node that was left out. */
+    public List<String> keptOut() {
+        return keptOut;
     }
 
     private static String hardware(NodeFacts node) {
@@ -80,16 +113,15 @@ public final class ClusterSetup {
     private void survey() throws SetupException, InterruptedException {
         String[] request = Stream.concat(
                         Stream.of("facts", PackageFile.MIN_VERSION),
-                        plan.packages().stream().map(file -> file.architecture() + "=" + file.version()))
+                        packages.stream().map(file -> file.architecture() + "=" + file.version()))
                 .toArray(String[]::new);
         List<NodeFacts> facts = nodes.onAll(shell -> NodeFacts.parse(
                 shell.target(),
                 shell.require("Can't set up this node.", request).lines(),
                 Instant.now()));
-        plan = new SetupPlan(facts, plan.packages(), plan.command());
-        SetupException.requireNone(
-                plan.problems((node, command) -> nodes.shell(node).commandLine(command)));
-        if (plan.isNewCluster() && !allowsSecondCluster) {
+        plan = planFor(facts);
+        SetupException.requireNone(plan.problems(nodes::commandLine));
+        if (plan.membership().isNewCluster() && !options.allowsSecondCluster) {
             refuseSecondCluster(facts.stream()
                     .flatMap(node -> node.state().stream())
                     .flatMap(state -> state.otherCluster().stream())
@@ -129,13 +161,35 @@ public final class ClusterSetup {
             }
             survey();
         }
+        replaceCa();
+        SettingsTransfer settings = new SettingsTransfer(nodes, plan);
+        settings.copy(SettingsPlan.ROLES);
+        settings.skipUsedJobIds();
         shareKeys();
-        if (!plan.isNewCluster()) {
-            plan.joiners()
-                    .forEach(node -> nodes.progress(
-                            nodes.shell(node), "Joined. Roles apply per node, so repeat any that you have assigned."));
+        ClusterCheck check = new ClusterCheck(nodes, plan, terminal);
+        Optional<List<SetupState>> states = check.finishEncryption();
+        if (states.isPresent()) {
+            // Without encryption, each node with these settings would send every alert.
+            settings.copy(SettingsPlan.ALERTS);
+            new SetupReport(nodes, plan, terminal).print(states.get());
         }
-        return new ClusterCheck(nodes, plan, terminal).finish();
+        return states.isPresent();
+    }
+
+    private void replaceCa() throws SetupException, InterruptedException {
+        if (plan.membership().changesCa()) {
+            NodeFacts node = plan.caNode().orElseThrow();
+            nodes.shell(node).require("Can't write to /run.", "mark_new_ca");
+            if (plan.standing(node) == Standing.NEW_CA) {
+                createCa(nodes.shell(node));
+            }
+        }
+    }
+
+    private void createCa(NodeShell shell) throws SetupException, InterruptedException {
+        nodes.progress(shell, "Replacing the CA...");
+        shell.require("Can't replace the CA.", "mark_new_ca");
+        shell.require("Can't replace the CA.", "corelink", "encrypt", "--new-ca");
     }
 
     private void bringUp(NodeFacts node) throws SetupException, InterruptedException {
@@ -143,6 +197,10 @@ public final class ClusterSetup {
         Action action = SetupPlan.action(node);
         if (action.needsPackage()) {
             install(shell, plan.packageFor(node).orElseThrow());
+        }
+        if (plan.standing(node) == Standing.NEW_CA && !node.has("issuer")) {
+            // The service doesn't start with a damaged CA.
+            createCa(shell);
         }
         if (action != Action.NONE) {
             nodes.progress(shell, "Starting...");
@@ -183,28 +241,26 @@ public final class ClusterSetup {
             }
         }
         if (!joiners.isEmpty()) {
-            NodeShell ca = nodes.shell(plan.caNode().orElseThrow());
+            NodeFacts caNode = plan.caNode().orElseThrow();
+            NodeShell ca = nodes.shell(caNode);
             nodes.progress(ca, "Inviting...");
             JsonObject invitation = ca.require(
                             "Can't invite the other nodes.", "invite", Integer.toString(joiners.size()))
                     .json()
                     .orElseThrow();
-            try {
-                nodes.change(joiners, node -> join(nodes.shell(node), invitation));
-            } catch (SetupException e) {
-                ca.call("check_firewall").lines().forEach(line -> nodes.progress(ca, line));
-                throw e;
-            }
+            nodes.change(joiners, node -> join(node, invitation, caNode.get("ca-port")));
         }
     }
 
     /** Only one of the CA node's addresses may be on this node's network. */
-    private void join(NodeShell shell, JsonObject invitation) throws SetupException, InterruptedException {
+    private void join(NodeFacts node, JsonObject invitation, String caPort) throws SetupException, InterruptedException {
+        NodeShell shell = nodes.shell(node);
         nodes.progress(shell, "Joining...");
         List<String> addresses = invitation.list("addresses", String.class);
         for (String address : addresses) {
             Reply reply = shell.call(
-                    "join_cluster", address, invitation.requiredText("caHash"), invitation.requiredText("token"));
+                    "join_cluster", invitation.requiredText("token"), address, "--ca-hash=" + invitation.requiredText("caHash"),
+                    "--ca-server=" + address.replaceFirst("[0-9]++$", "") + caPort, "--merge");
             if (reply.hasCode(0)) {
                 return;
             }
@@ -213,6 +269,6 @@ public final class ClusterSetup {
             }
         }
         throw new SetupException(shell.target() + ": Can't reach the CA node at " + String.join(" or ", addresses)
-                + ". Allow that TCP port in its firewall, and 47103 for renewals.");
+                + ". Allow that TCP port in its firewall, and " + caPort + " for renewals.");
     }
 }

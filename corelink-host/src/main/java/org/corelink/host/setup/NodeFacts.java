@@ -1,13 +1,20 @@
 package org.corelink.host.setup;
 
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.feature.terminal.SetupState;
 import org.corelink.gossip.Mode;
+import org.corelink.host.machine.ClusterPorts;
 import org.corelink.shared.JsonObject;
+import org.corelink.shared.tls.CaTrust.PemCertificate;
 
 /**
  * What the function {@code facts} of {@code lib/setup-node} has found on a node.
@@ -17,11 +24,23 @@ import org.corelink.shared.JsonObject;
  * @param received the time on the admin's machine
  */
 record NodeFacts(String target, Map<String, String> values, Optional<SetupState> state, Instant received) {
+    private static final Pattern RULE = Pattern.compile("(?:ufw|nft)\\|");
+
     static NodeFacts parse(String target, List<String> lines, Instant received) {
-        Map<String, String> values = lines.stream()
+        Map<String, String> values = new TreeMap<>();
+        lines.stream()
+                .filter(line -> !RULE.matcher(line).lookingAt())
                 .map(line -> line.split("=", 2))
                 .filter(pair -> pair.length == 2)
-                .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1].strip(), (_, last) -> last));
+                .forEach(pair -> values.put(pair[0], pair[1].strip()));
+        for (String firewall : List.of("ufw", "nft")) {
+            values.put(
+                    firewall,
+                    lines.stream()
+                            .filter(line -> line.startsWith(firewall + "|"))
+                            .map(line -> line.substring(firewall.length() + 1))
+                            .collect(Collectors.joining("\n")));
+        }
         Optional<SetupState> state = Optional.ofNullable(values.get("state"))
                 .filter(text -> text.startsWith("{"))
                 .map(JsonObject::read)
@@ -39,6 +58,35 @@ record NodeFacts(String target, Map<String, String> values, Optional<SetupState>
 
     Optional<Long> number(String key) {
         return Optional.of(get(key)).filter(text -> text.matches("[0-9]{1,18}")).map(Long::valueOf);
+    }
+
+    /** The rest of each key that starts like this. */
+    List<String> keysAfter(String prefix) {
+        return values.keySet().stream()
+                .filter(key -> key.startsWith(prefix))
+                .map(key -> key.substring(prefix.length()))
+                .toList();
+    }
+
+    /** Empty if it's missing or damaged. */
+    Optional<X509Certificate> certificate(String key) {
+        try {
+            return Optional.of(PemCertificate.parse(Base64.getDecoder().decode(get(key))));
+        } catch (CertificateException | IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    ClusterPorts ports(boolean hasJoined) {
+        return new ClusterPorts(port("port"), port("gossip-port"), port("invite-port"), port("ca-port"), hasJoined);
+    }
+
+    private int port(String key) {
+        return number(key).orElse(0L).intValue();
+    }
+
+    List<SetupState.Peer> peers() {
+        return state().map(SetupState::peers).orElse(List.of());
     }
 
     String name() {

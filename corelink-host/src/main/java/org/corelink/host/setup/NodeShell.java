@@ -127,6 +127,7 @@ final class NodeShell implements AutoCloseable {
                 throw failure(
                         "Can't log in. "
                                 + (passwords.canAsk() ? "" : "Without a terminal, SSH needs a key and a known host. ")
+                                + (reply.quote().contains("Connection refused") ? "If a firewall limits SSH, wait 30 seconds. " : "")
                                 + "Check that this works: " + commandLine("true"),
                         reply);
             }

@@ -81,6 +81,20 @@ public final class SetupNodes implements AutoCloseable {
         return targets;
     }
 
+    /** How the admin runs a command on a node. */
+    String commandLine(NodeFacts node, String command) {
+        return shell(node).commandLine(command);
+    }
+
+    void leaveOut(NodeFacts node) {
+        shell(node).close();
+        shells.remove(node.target());
+    }
+
+    boolean has(NodeFacts node) {
+        return shells.containsKey(node.target());
+    }
+
     NodeShell shell(NodeFacts node) {
         return Objects.requireNonNull(shells.get(node.target()));
     }

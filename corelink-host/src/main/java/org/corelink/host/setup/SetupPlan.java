@@ -1,31 +1,63 @@
 package org.corelink.host.setup;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.corelink.feature.terminal.SetupState;
 import org.corelink.gossip.Mode;
-import org.corelink.shared.text.ShellWord;
+import org.corelink.host.setup.Membership.Standing;
 
 /**
  * Decides what setup does on each node, and why it must not begin. It only depends on what the nodes look like now, so a second run continues
  * an interrupted one.
- *
- * @param command the admin's command line, to which advice appends
  */
-record SetupPlan(List<NodeFacts> nodes, List<PackageFile> packages, String command) {
+final class SetupPlan {
     /** For the package, its files beside the former ones, and the startup cache. */
     private static final long MIN_FREE_MIB = 500;
 
     /** From the median. Joining tolerates five minutes between two nodes. */
     private static final long MAX_CLOCK_SECONDS = 150;
+
+    private final List<NodeFacts> nodes;
+    private final List<PackageFile> packages;
+    private final String command;
+    private final Membership membership;
+    private final Map<String, Standing> standings;
+
+    /** {@code command} is the admin's command line, to which advice appends. */
+    SetupPlan(List<NodeFacts> nodes, List<PackageFile> packages, String command, boolean replacesCa) {
+        this.nodes = nodes;
+        this.packages = packages;
+        this.command = command;
+        membership = new Membership(nodes, replacesCa);
+        standings = membership.standings();
+    }
+
+    List<NodeFacts> nodes() {
+        return nodes;
+    }
+
+    String command() {
+        return command;
+    }
+
+    Membership membership() {
+        return membership;
+    }
+
+    SettingsPlan settings() {
+        return new SettingsPlan(nodes, standings);
+    }
+
+    FirewallPlan firewalls() {
+        return new FirewallPlan(nodes, caNode());
+    }
 
     enum Action {
         INSTALL,
@@ -62,26 +94,24 @@ record SetupPlan(List<NodeFacts> nodes, List<PackageFile> packages, String comma
                 .findFirst();
     }
 
-    boolean isNewCluster() {
-        return nodes.stream().noneMatch(node -> node.has("cluster") || node.has("issuer"));
+    Optional<NodeFacts> caNode() {
+        return membership.caNode();
     }
 
-    /** In a new cluster, it's the first node. Empty if the CA node wasn't named. */
-    Optional<NodeFacts> caNode() {
-        return nodes.stream()
-                .filter(node -> isNewCluster() || (node.isMember() && !node.has("issuer")))
-                .findFirst();
+    Standing standing(NodeFacts node) {
+        return Objects.requireNonNull(standings.get(node.target()));
     }
 
     List<NodeFacts> joiners() {
-        Optional<NodeFacts> ca = caNode();
-        return nodes.stream()
-                .filter(node -> !node.isMember() && !ca.equals(Optional.of(node)))
-                .toList();
+        return nodes.stream().filter(node -> standing(node).joins()).toList();
     }
 
     boolean isFinished() {
-        return nodes.stream().allMatch(node -> action(node) == Action.NONE && node.isEncrypted());
+        return nodes.stream()
+                .allMatch(node -> action(node) == Action.NONE
+                        && node.isEncrypted()
+                        && standing(node) == Standing.MEMBER
+                        && settings().copiesFor(node).isEmpty());
     }
 
     String describe(NodeFacts node) {
@@ -95,15 +125,33 @@ record SetupPlan(List<NodeFacts> nodes, List<PackageFile> packages, String comma
             case START -> steps.add("enable and start the service");
             case NONE -> {}
         }
-        if (!node.isMember()) {
-            steps.add(caNode().equals(Optional.of(node)) ? "create the cluster's CA" : "join");
+        if (standing(node) != Standing.MEMBER) {
+            steps.add(standing(node).step);
         } else if (node.state().isPresent() && !node.isEncrypted()) {
             steps.add("turn off unencrypted traffic");
         }
-        return (steps.isEmpty()
-                        ? "nothing to do"
-                        : String.join(steps.getFirst().contains(" and ") ? ", and " : " and ", steps))
-                + (node.has("newer") ? " (it keeps its newer version " + node.get("version") + ")" : "");
+        settings().copiesFor(node).forEach(copy -> steps.add(copy.describe()));
+        return list(steps) + (node.has("newer") ? " (it keeps its newer version " + node.get("version") + ")" : "");
+    }
+
+    private static String list(List<String> steps) {
+        if (steps.size() < 2) {
+            return steps.isEmpty() ? "nothing to do" : steps.getFirst();
+        }
+        String first = String.join(", ", steps.subList(0, steps.size() - 1));
+        boolean needsComma = steps.size() > 2 || first.contains(" and ");
+        return first + (needsComma ? ", and " : " and ") + steps.getLast();
+    }
+
+    /** What the admin should know, but doesn't stop setup. */
+    List<String> warnings(BiFunction<NodeFacts, String, String> onNode) {
+        return Stream.of(
+                        membership.notes(command),
+                        settings().notes(),
+                        new AccountCheck(nodes).warnings(onNode),
+                        firewalls().advice(onNode))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** {@code onNode} turns a command for a node into one that the admin can paste. */
@@ -120,7 +168,10 @@ record SetupPlan(List<NodeFacts> nodes, List<PackageFile> packages, String comma
                     .flatMap(Optional::stream)
                     .forEach(problem -> problems.add(node.target() + ": " + problem));
         }
-        clusterProblem(onNode).ifPresent(problems::add);
+        membership.problem(command, onNode).ifPresent(problems::add);
+        if (nodes.size() > 1 && !joiners().isEmpty() && firewalls().blocksJoining()) {
+            problems.addAll(firewalls().advice(onNode));
+        }
         return problems;
     }
 
@@ -234,38 +285,5 @@ record SetupPlan(List<NodeFacts> nodes, List<PackageFile> packages, String comma
                 : Optional.of("Its clock differs from the others by " + error
                         + " seconds, so certificates could be refused. To set it, run: "
                         + there.apply("sudo timedatectl set-ntp true"));
-    }
-
-    private Optional<String> clusterProblem(BiFunction<NodeFacts, String, String> onNode) {
-        Collection<String> clusters = nodes.stream()
-                .filter(node -> node.has("cluster"))
-                .collect(Collectors.groupingBy(
-                        node -> node.get("cluster"),
-                        LinkedHashMap::new,
-                        Collectors.mapping(NodeFacts::target, Collectors.joining(", "))))
-                .values();
-        if (clusters.size() > 1) {
-            return Optional.of("These nodes are in separate encrypted clusters: " + String.join("; ", clusters)
-                    + ". To merge them, paste an invitation's command with --merge on each node that should move. To"
-                    + " get one, run: "
-                    + onNode.apply(caNode().orElse(nodes.getFirst()), "sudo corelink invite"));
-        }
-        if (caNode().isPresent()
-                || nodes.stream()
-                        .allMatch(node -> node.isMember()
-                                && (node.isEncrypted() || node.state().isEmpty()))) {
-            return Optional.empty();
-        }
-        Optional<String> issuer = nodes.stream()
-                .filter(node -> node.has("issuer"))
-                .map(node -> node.get("issuer"))
-                .findFirst();
-        if (issuer.isPresent() && nodes.stream().anyMatch(node -> node.isNamed(issuer.get()))) {
-            return Optional.of(issuer.get()
-                    + " was the cluster's CA node, but its keys are gone, and setup never replaces a CA. Restore its"
-                    + " backup first, as the manual describes under Backup and restore.");
-        }
-        return Optional.of("Only the cluster's CA node can add nodes and finish encryption. Name it too"
-                + issuer.map(name -> ": " + command + " " + ShellWord.of(name)).orElse("."));
     }
 }

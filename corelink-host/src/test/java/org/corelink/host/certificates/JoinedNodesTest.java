@@ -21,6 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The nodes that have joined a CA, their valid certificates, and the rights that these grant. */
 class JoinedNodesTest {
+    private static final String EVICTED = "no longer valid because beta was evicted";
+    private static final String UNKNOWN = "The CA has no record of this certificate";
+
     @TempDir
     private Path home;
 
@@ -52,7 +55,7 @@ class JoinedNodesTest {
         for (int i = 0; i < IssuedCertificates.MAX_PER_NODE; i++) {
             all.add(members().renew(request(), all.getLast()).getFirst());
         }
-        refused(all.getFirst());
+        refused(all.getFirst(), UNKNOWN);
         for (X509Certificate kept : all.subList(1, all.size())) {
             assertThat(members().keysFor(kept)).isNotNull();
         }
@@ -62,8 +65,8 @@ class JoinedNodesTest {
     void evictedNodeGetsNothingWithAnyCertificate() throws Exception {
         X509Certificate second = members().renew(request(), first).getFirst();
         members().evict("beta");
-        refused(first);
-        refused(second);
+        refused(first, EVICTED);
+        refused(second, EVICTED);
         assertThat(members().names()).as("nothing is entered again").isEmpty();
     }
 
@@ -93,14 +96,22 @@ class JoinedNodesTest {
         Keyring received = members().keysFor(first);
         members().evict("beta");
         assertThat(members().recordDelivery(first, received)).isFalse();
-        assertThat(home.resolve(".corelink/issued")).isEmptyDirectory();
+        assertThat(home.resolve(".corelink/issued/beta.keys")).doesNotExist();
     }
 
     @Test
     void newEnrolmentReplacesTheFormerCertificate() throws Exception {
         X509Certificate anew = enrolment().issue(request()).getFirst();
-        refused(first);
+        refused(first, UNKNOWN);
         assertThat(members().keysFor(anew)).isNotNull();
+    }
+
+    @Test
+    void aNodeThatHasJoinedAgainNoLongerCountsAsEvicted() throws Exception {
+        members().evict("beta");
+        enrolment().issue(request());
+
+        refused(first, UNKNOWN);
     }
 
     @Test
@@ -113,13 +124,13 @@ class JoinedNodesTest {
         assertThat(entry).hasContent("half");
     }
 
-    private void refused(X509Certificate presented) {
+    private void refused(X509Certificate presented, String cause) {
         assertThatExceptionOfType(RejectedException.class)
                 .isThrownBy(() -> members().keysFor(presented))
-                .withMessageContaining("no longer valid because beta was evicted");
+                .withMessageContaining(cause);
         assertThatExceptionOfType(RejectedException.class)
                 .isThrownBy(() -> members().renew(request(), presented))
-                .withMessageContaining("no longer valid because beta was evicted");
+                .withMessageContaining(cause);
     }
 
     private SigningRequest request() {

@@ -29,6 +29,14 @@ class HabitsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"rm, ws3", "delete, node", "retire, ws3", "remvoe, ws3", "uninstall, --all", "kil, ws3", "leave, 3"})
+    void nothingButAJobLeadsToKill(String typed, String operand) {
+        assertThat(UsageErrors.noCommand(Invocation.of(List.of(typed, operand)), "corelink"))
+                .startsWith("Unknown command")
+                .doesNotContain("corelink kill");
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "STOP, 2, corelink kill 2",
         "RESTART, ws2/1, corelink rerun ws2/1",

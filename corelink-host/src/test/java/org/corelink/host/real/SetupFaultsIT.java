@@ -11,6 +11,7 @@ import static org.corelink.host.real.SetupLab.type;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.corelink.shared.text.ShellWord;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -143,6 +144,74 @@ class SetupFaultsIT {
 
     @Test
     @Order(8)
+    void adviceOnAHeldPackageAndAMaskedServiceWorks() throws IOException {
+        lab.ws2.run("rm /opt/corelink/lib/run; apt-mark hold corelink; systemctl mask --now corelink");
+
+        String refusal = expect(3, type(lab.ws1, "corelink setup ws2"));
+        expect(0, type(lab.ws1, after("To allow the change, run:", refusal), "", PASSWORD, PASSWORD));
+        expect(0, type(lab.ws1, after("To allow it, run:", refusal), "", PASSWORD, PASSWORD));
+
+        assertThat(expect(0, type(lab.ws1, "corelink setup ws2"))).contains("repair the installation");
+    }
+
+    @Test
+    @Order(9)
+    void adviceOnUidsWorks() throws IOException {
+        lab.ws2.run("sed -i s/^ben:x:2002/ben:x:2012/ /etc/passwd");
+        String command = "corelink setup --dry-run ws1 ws2";
+
+        expect(0, type(lab.ws1, after("While ben is logged out, run:", expect(0, type(lab.ws1, command)))));
+
+        assertThat(expect(0, type(lab.ws1, command))).doesNotContain("UIDs");
+        lab.ws2.runAs("ben", "touch file");
+    }
+
+    /** The hosts share one clock. So a library shifts it, until the real timedatectl starts a time service that removes the library. */
+    @Test
+    @Order(10)
+    void adviceOnAWrongClockWorks() throws IOException {
+        lab.ws3.run("systemctl stop corelink; rm -r /var/lib/corelink");
+        lab.ws2.write("/root/shift.c", """
+            #include <time.h>
+            time_t time(time_t *result) {
+                struct timespec now;
+                clock_gettime(CLOCK_REALTIME, &now);
+                now.tv_sec += 600;
+                if (result) *result = now.tv_sec;
+                return now.tv_sec;
+            }
+            """);
+        lab.ws2.write("/etc/systemd/system/clock.service",
+                "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=rm /etc/ld.so.preload\n[Install]\nWantedBy=basic.target\n");
+        lab.ws2.write("/etc/systemd/ntp-units.d/10-clock.list", "clock.service\n");
+        lab.ws2.run("gcc -shared -fPIC -o /usr/lib/shift.so shift.c; echo /usr/lib/shift.so >/etc/ld.so.preload; systemctl daemon-reload");
+        String command = "corelink setup --dry-run ws1 ws2 ws3";
+
+        String refusal = expect(3, type(lab.ws1, command));
+        assertThat(refusal).contains("ws2: Its clock differs");
+        expect(0, type(lab.ws1, after("To set it, run:", refusal)));
+
+        await(() -> lab.ws2.run("test ! -e /etc/ld.so.preload"));
+        expect(0, type(lab.ws1, command));
+    }
+
+    @Test
+    @Order(11)
+    void adviceOnTwoClustersWorks() throws IOException {
+        expect(0, type(lab.ws3, "corelink setup --new-cluster"));
+        String command = "corelink setup ws1 ws2 ws3";
+
+        String invite = after("get one, run:", expect(3, type(lab.ws1, command)));
+        lab.ws1.runAs("admin", "setsid -f python3 /srv/terminal.py " + ShellWord.of(invite) + " '' " + PASSWORD + " >invitation 2>&1");
+        await(() -> lab.ws1.runAs("admin", "grep Waiting invitation"));
+        expect(0, type(lab.ws3, after("Run this on the new node:", lab.ws1.runAs("admin", "cat invitation")) + " --merge"));
+
+        expect(0, type(lab.ws1, command));
+        lab.assertOneEncryptedCluster();
+    }
+
+    @Test
+    @Order(12)
     void printedPeersConnectANodeWithoutMulticast() throws IOException {
         lab.ws1.run("iptables -A INPUT -d 224.0.0.0/4 -j DROP; iptables -A OUTPUT -d 224.0.0.0/4 -j DROP");
         lab.ws3.run("systemctl stop corelink");

@@ -38,16 +38,25 @@ final class SetupLab implements AutoCloseable {
         }
         Lab.shareHomes(hosts);
         for (RealHost host : hosts) {
-            host.run("groupdel corelink-admin; groupdel corelink-viewer");
-            // The startup cache takes longer than everything else.
-            host.run("dpkg-divert --no-rename --add /opt/corelink/lib/rehearse");
-            host.write("/srv/terminal.py", RealHost.resource("terminal.py"));
+            prepare(host);
             for (RealHost other : hosts) {
                 host.run("echo " + other.address() + " " + other.name() + " >>/etc/hosts");
             }
         }
-        ws1.write("/srv/corelink.deb", Files.readAllBytes(DebianPackage.file()));
-        ws1.run("dpkg-deb --extract /srv/corelink.deb /srv/app");
+        unpackApplication(ws1);
+    }
+
+    static void prepare(RealHost host) throws IOException {
+        host.run("groupdel corelink-admin; groupdel corelink-viewer");
+        // The startup cache takes longer than everything else.
+        host.run("dpkg-divert --no-rename --add /opt/corelink/lib/rehearse");
+        host.write("/srv/terminal.py", RealHost.resource("terminal.py"));
+    }
+
+    /** For {@link #SETUP}. */
+    static void unpackApplication(RealHost host) throws IOException {
+        host.write("/srv/corelink.deb", Files.readAllBytes(DebianPackage.file()));
+        host.run("dpkg-deb --extract /srv/corelink.deb /srv/app");
     }
 
     /** The admin types a command, and enters the password at most once. */

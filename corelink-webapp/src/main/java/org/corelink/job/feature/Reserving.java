@@ -19,6 +19,7 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.QueueEngine;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.command.JobIdCommands;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.job.queue.GpuRequest;
 import org.corelink.job.queue.PendingReboot;
@@ -77,6 +78,7 @@ public final class Reserving implements Feature {
     private final QueueOrder order;
     private final Optional<QueueServer> queue;
     private final List<LocalCommand> runCommands;
+    private final Optional<JobRecorder> recorder;
 
     // Guarded by this.
     private Optional<SimulatedPlans> simulated = Optional.empty();
@@ -101,6 +103,7 @@ public final class Reserving implements Feature {
             Runnable sampleGpus) {
         this.console = console;
         this.engine = engine;
+        this.recorder = recorder;
         // No scheduler has the demo's GPUs.
         jobs = console.run(
                 isDemo()
@@ -189,7 +192,7 @@ public final class Reserving implements Feature {
                 tracker::onSentElsewhere,
                 engine);
         LocalCommand queueEngine = LocalCommand.forAnyone("queue-engine", _ -> LocalReply.ok(engine.name()));
-        return Stream.of(reserving, placement.commands().stream(), Stream.of(queueEngine))
+        return Stream.of(reserving, placement.commands().stream(), Stream.of(queueEngine), new JobIdCommands(tracker, recorder).all().stream())
                 .flatMap(commands -> commands)
                 .toList();
     }

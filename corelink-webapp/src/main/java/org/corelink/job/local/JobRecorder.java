@@ -159,6 +159,12 @@ public final class JobRecorder implements AutoCloseable {
         checkpoint(clock.get(), ServerState.RUNNING);
     }
 
+    /** The next job gets a higher number. */
+    public synchronized void skipNumbersTo(long number) {
+        book.numbers.skipTo(number);
+        checkpoint(clock.get(), ServerState.RUNNING);
+    }
+
     /** The next write stores these entries of the queue. Doesn't block. */
     public void append(List<JournalEntry> entries) {
         journal.addAll(entries);

@@ -26,7 +26,7 @@ import org.corelink.ui.terminal.LocalReply;
 import org.corelink.ui.terminal.LocalRequest;
 import org.corelink.ui.terminal.TerminalTime;
 
-/** One call of {@code corelink release}. Other users' reservations are only released if their GPUs are named. */
+/** One call of {@code corelink release}. Other users' reservations are only released if their GPUs or that user are named. */
 record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArguments arguments, TerminalTime time) {
 
     static LocalReply run(ReservationDesk desk, LocalRequest request, CommandArguments arguments, Instant now)
@@ -47,6 +47,14 @@ record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArgument
         Optional<NodeView> node = node();
         List<Integer> gpus = ReservationSyntax.gpus(arguments);
         List<HeldGpus> matching = matching(node.map(List::of).orElse(desk.view().nodes()), gpus);
+        Optional<String> other = arguments.get(ReservationSyntax.USER);
+        if (other.isPresent()) {
+            List<HeldGpus> theirs = matching.stream().filter(held -> held.user().equals(other.get())).toList();
+            if (theirs.isEmpty()) {
+                throw new CommandException(CommandException.FAILED, other.get() + " has no reservations that this node knows of.");
+            }
+            return release(theirs);
+        }
         List<HeldGpus> own =
                 matching.stream().filter(held -> held.user().equals(user())).toList();
         if (own.isEmpty()) {

@@ -128,13 +128,15 @@ public final class ReservationSyntax {
                     "corelink reserve --node ws3 --gpu 0,1 --for 2h --note 'paper deadline'",
                     "corelink reserve -n 4 --search h100 --from 20:00 --until 8:00"));
 
+    static final Option USER = Option.value("--user", "NAME", "Release all of this user's reservations, as an operator.");
+
     public static final CommandSyntax RELEASE = new CommandSyntax(
             "release",
             "Release your reservation",
             "If you have several reservations, lists them with the command for each. Running jobs aren't affected."
                     + " Operators can release other users' GPUs with --gpu.",
             new Operands("NODE", false, "Same as --node NODE."),
-            List.of(NODE, GPU, FROM, ALL, JSON),
+            List.of(NODE, GPU, FROM, ALL, USER, JSON),
             List.of("corelink release", "corelink release --node ws3 --gpu 1", "corelink release --all"));
 
     public static final CommandSyntax DRAIN = new CommandSyntax(

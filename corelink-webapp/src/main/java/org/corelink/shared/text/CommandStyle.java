@@ -35,6 +35,7 @@ public record CommandStyle(Kind kind, String program, OptionalInt port) {
             "login",
             "get-ca",
             "role",
+            "remove",
             "drain",
             "undrain",
             "wake",

@@ -2,6 +2,7 @@ package org.corelink.feature.admin.nodes;
 
 import java.util.List;
 import org.corelink.auth.access.AuditLog;
+import org.corelink.feature.admin.RemoveAction;
 import org.corelink.ui.Feature;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.context.ConsoleFacts;
@@ -31,7 +32,11 @@ public final class NodesFeature implements Feature {
     public List<LocalCommand> localCommands() {
         NodeSetup setup = new NodeSetup(
                 console.get(ConsoleFacts.class).node(), invitations.ca().installation());
-        return List.of(LocalCommand.forAnyone(NodeSetup.COMMAND, _ -> LocalReply.ok(setup.format())));
+        return List.of(
+                LocalCommand.forAnyone(NodeSetup.COMMAND, _ -> LocalReply.ok(setup.format())),
+                LocalCommand.forViewers(
+                        RemoveAction.SYNTAX,
+                        (request, arguments) -> new RemoveAction(console, request.caller(), arguments).run()));
     }
 
     @Override
