@@ -93,6 +93,7 @@ record Features(List<Feature> all) {
                 recorder,
                 config.settings().queue(),
                 config.settings().queueOrder(),
+                config.settings().slurmTurns(),
                 user -> accounts.decide(user).roles(),
                 new RunnerUnit(isService, accounts),
                 node::publish,

@@ -3,6 +3,7 @@ package org.corelink.host.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +70,6 @@ final class Settings implements IDefaultValueProvider {
             "from",
             "merge",
             "new-ca",
-            "readmit",
             "user",
             "force",
             "shared",
@@ -218,7 +218,8 @@ final class Settings implements IDefaultValueProvider {
     /** All options for settings files, in the order of the commands. */
     static Map<String, OptionSpec> options() {
         Map<String, OptionSpec> options = new LinkedHashMap<>();
-        for (Subcommand command : Subcommand.values()) {
+        // The --queue of setup is an action.
+        for (Subcommand command : EnumSet.complementOf(EnumSet.of(Subcommand.SETUP))) {
             for (OptionSpec option : command.spec().options()) {
                 String key = option.longestName().substring(2);
                 if (!NEVER.contains(key)) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -13,8 +14,10 @@ import org.corelink.host.setup.PackageFile;
 import org.corelink.host.setup.SetupException;
 import org.corelink.host.setup.SetupNodes;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.job.QueueEngine;
 import org.corelink.node.exec.ProgramRunner;
 import org.corelink.shared.text.ShellWord;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,7 +28,7 @@ import picocli.CommandLine.Parameters;
                 "Uses your own SSH and sudo on Debian or Ubuntu. It checks all nodes, prints its plan and asks before"
                         + " it changes anything. Run it again to add, upgrade or repair nodes, or to continue after an"
                         + " interruption. Running and queued jobs go on.",
-        footer = {"corelink setup ws1 ws2 ws3", "corelink setup --dry-run ws1 root@10.0.0.7", "corelink setup --new-ca ws1 ws2 ws3", "corelink setup"})
+        footer = {"corelink setup ws1 ws2 ws3", "corelink setup --dry-run ws1 root@10.0.0.7", "corelink setup --new-ca ws1 ws2 ws3", "corelink setup --queue slurm ws1 ws2 ws3", "corelink setup"})
 final class SetupCommand extends HostCommand {
     private static final int MAX_NODES = 254;
 
@@ -73,8 +76,33 @@ final class SetupCommand extends HostCommand {
             description = "Let this evicted node rejoin without a question. --yes alone doesn't.")
     private List<String> readmitted = new ArrayList<>();
 
+    @Option(
+            names = "--queue",
+            paramLabel = "ENGINE",
+            description = "slurm installs and configures Slurm, as one queue for all nodes. builtin goes back.")
+    private @Nullable String queue;
+
+    @Option(names = "--no-cgroups", description = "With --queue slurm, don't confine jobs, where Slurm can't use cgroups.")
+    private boolean withoutCgroups;
+
+    /** The server's setting of the same name doesn't apply here. */
+    private Optional<QueueEngine> engine() {
+        if (!spec.commandLine().getParseResult().hasMatchedOption("--queue")) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(queue).map(QueueEngine::parse);
+        } catch (IllegalArgumentException e) {
+            throw invalid("Invalid value for --queue: " + e.getMessage());
+        }
+    }
+
     @Override
     void check(Host host) {
+        boolean isForSlurm = engine().equals(Optional.of(QueueEngine.SLURM));
+        if (withoutCgroups && !isForSlurm) {
+            throw invalid("--no-cgroups requires --queue slurm");
+        }
         if (targets.size() > MAX_NODES) {
             throw invalid("A cluster can have at most " + MAX_NODES + " nodes.");
         }
@@ -101,7 +129,7 @@ final class SetupCommand extends HostCommand {
             return ExitCode.PREREQUISITE_MISSING;
         }
         try (SetupNodes nodes = new SetupNodes(terminal, targets)) {
-            ClusterSetup.Options options = new ClusterSetup.Options(commandLine(context, nodes), newCluster, newCa, readmitted);
+            ClusterSetup.Options options = new ClusterSetup.Options(commandLine(context, nodes), newCluster, newCa, readmitted, engine(), withoutCgroups);
             ClusterSetup setup = new ClusterSetup(nodes, terminal, readPackages(context.runner()), options);
             nodes.connect(
                     context.host().application().orElseThrow().resolve("lib"),
@@ -132,12 +160,12 @@ final class SetupCommand extends HostCommand {
     private static ExitCode apply(ClusterSetup setup, Terminal terminal) throws InterruptedException {
         try {
             setup.confirmEvicted();
-            boolean isEncrypted = setup.apply();
+            boolean isComplete = setup.apply();
             setup.keptOut().forEach(terminal::printError);
             if (!setup.keptOut().isEmpty()) {
                 return ExitCode.FAILED;
             }
-            return isEncrypted ? ExitCode.DONE : ExitCode.INCOMPLETE;
+            return isComplete ? ExitCode.DONE : ExitCode.INCOMPLETE;
         } catch (SetupException e) {
             terminal.printProgress(String.valueOf(e.getMessage()));
             terminal.printError("Setup isn't finished. To continue, run the same command again.");
@@ -150,6 +178,8 @@ final class SetupCommand extends HostCommand {
                 + (yes && !context.terminal().isInteractive() ? " --yes" : "")
                 + (dryRun ? " --dry-run" : "")
                 + (newCa ? " --new-ca" : "")
+                + engine().map(engine -> " --queue " + engine.name().toLowerCase(Locale.ROOT)).orElse("")
+                + (withoutCgroups ? " --no-cgroups" : "")
                 + packages.stream()
                         .map(file -> " --package " + ShellWord.of(file))
                         .collect(Collectors.joining())

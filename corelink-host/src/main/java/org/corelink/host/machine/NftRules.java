@@ -174,7 +174,7 @@ record NftRules(String table, String entry, Map<String, List<String>> chains) im
         // With the first two, the file still loads if the chain comes from somewhere else.
         StringBuilder script = new StringBuilder("add table %1$s; add chain %1$s %2$s".formatted(table, entry));
         for (String protocol : List.of("tcp", "udp")) {
-            String list = ports.list(protocol);
+            String list = ports.list(protocol, table.equals(IPTABLES) ? ":" : "-");
             if (table.equals(IPTABLES)) {
                 commands.add(words("iptables -I %s -s %s -p %s -m multiport --dports %s -j ACCEPT"
                         .formatted(entry, senders.network(), protocol, list)));

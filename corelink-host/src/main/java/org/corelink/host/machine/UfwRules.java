@@ -81,7 +81,7 @@ record UfwRules(List<Rule> rules, boolean isOpenByDefault) implements Firewall {
         boolean isRefused = ports.all().stream().anyMatch(port -> refusals.access(port, senders) != Access.OPEN);
         return Stream.of("tcp", "udp")
                 .map(protocol -> (isRefused ? "ufw prepend" : "ufw") + " allow proto " + protocol + " from "
-                        + senders.network() + " to any port " + ports.list(protocol))
+                        + senders.network() + " to any port " + ports.list(protocol, ":"))
                 .map(command -> List.of(command.split(" ", -1)))
                 .toList();
     }

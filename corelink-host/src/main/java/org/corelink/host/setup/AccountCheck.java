@@ -20,11 +20,17 @@ record AccountCheck(List<NodeFacts> nodes) {
     }
 
     List<String> differing() {
-        return nodes.stream()
-                .flatMap(node -> node.keysAfter(UID).stream())
-                .distinct()
+        return users()
                 .filter(user -> nodesOf(user).map(node -> node.get(UID + user)).distinct().count() > 1)
                 .toList();
+    }
+
+    List<String> missingSomewhere() {
+        return users().filter(user -> nodesOf(user).count() < nodes.size()).toList();
+    }
+
+    private Stream<String> users() {
+        return nodes.stream().flatMap(node -> node.keysAfter(UID).stream()).distinct();
     }
 
     private Stream<NodeFacts> nodesOf(String user) {

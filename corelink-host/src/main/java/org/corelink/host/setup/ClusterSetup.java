@@ -15,6 +15,7 @@ import org.corelink.host.setup.Membership.Standing;
 import org.corelink.host.setup.NodeShell.Reply;
 import org.corelink.host.setup.SetupPlan.Action;
 import org.corelink.host.terminal.Terminal;
+import org.corelink.job.QueueEngine;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonObject;
 import org.corelink.shared.text.ShellWord;
@@ -39,8 +40,9 @@ public final class ClusterSetup {
      *
      * @param command the command line, to which advice appends
      * @param readmitted evicted nodes that may come back
+     * @param queue empty to keep the present one
      */
-    public record Options(String command, boolean allowsSecondCluster, boolean replacesCa, List<String> readmitted) {}
+    public record Options(String command, boolean allowsSecondCluster, boolean replacesCa, List<String> readmitted, Optional<QueueEngine> queue, boolean withoutCgroups) {}
 
     public ClusterSetup(SetupNodes nodes, Terminal terminal, List<PackageFile> packages, Options options) {
         this.nodes = nodes;
@@ -67,6 +69,7 @@ public final class ClusterSetup {
                             first.get("gossip-port"))
                     .lines());
         }
+        SlurmSetup.Preview slurm = new SlurmSetup(nodes, terminal, options).preview(plan.nodes());
         int width = plan.nodes().stream()
                 .mapToInt(node -> hardware(node).length())
                 .max()
@@ -74,10 +77,11 @@ public final class ClusterSetup {
         for (NodeFacts node : plan.nodes()) {
             terminal.print(nodes.row(
                     node.target(),
-                    hardware(node) + " ".repeat(width - hardware(node).length() + 3) + plan.describe(node)));
+                    hardware(node) + " ".repeat(width - hardware(node).length() + 3) + plan.describe(node, Optional.ofNullable(slurm.steps().get(node.target())))));
         }
         plan.warnings(nodes::commandLine).forEach(terminal::printProgress);
-        return !plan.isFinished();
+        slurm.notes().forEach(terminal::printProgress);
+        return !plan.isFinished() || !slurm.steps().isEmpty();
     }
 
     /** Leaves out each evicted node that the admin doesn't confirm, by its name or in a question of its own. */
@@ -144,7 +148,7 @@ public final class ClusterSetup {
         }
     }
 
-    /** Returns false if unencrypted traffic stays on, because nodes that weren't named need it. */
+    /** Returns false if unencrypted traffic stays on, because nodes that weren't named need it, or if Slurm is out of step. */
     public boolean apply() throws SetupException, InterruptedException {
         if (plan.nodes().stream().anyMatch(node -> SetupPlan.action(node) != Action.NONE)) {
             // A node that an earlier upgrade has left down comes first, so that the next one isn't lost too.
@@ -168,12 +172,15 @@ public final class ClusterSetup {
         shareKeys();
         ClusterCheck check = new ClusterCheck(nodes, plan, terminal);
         Optional<List<SetupState>> states = check.finishEncryption();
-        if (states.isPresent()) {
-            // Without encryption, each node with these settings would send every alert.
-            settings.copy(SettingsPlan.ALERTS);
-            new SetupReport(nodes, plan, terminal).print(states.get());
+        if (states.isEmpty()) {
+            return false;
         }
-        return states.isPresent();
+        // Without encryption, each node with these settings would send every alert.
+        settings.copy(SettingsPlan.ALERTS);
+        boolean isInStep = new SlurmSetup(nodes, terminal, options).apply(plan.nodes());
+        boolean usesSlurm = options.queue.map(QueueEngine.SLURM::equals).orElse(plan.nodes().stream().anyMatch(NodeFacts::usesSlurm));
+        new SetupReport(nodes, plan, terminal, usesSlurm).print(states.get());
+        return isInStep;
     }
 
     private void replaceCa() throws SetupException, InterruptedException {

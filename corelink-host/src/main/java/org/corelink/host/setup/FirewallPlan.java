@@ -12,7 +12,7 @@ import org.corelink.host.machine.Senders;
 import org.corelink.shared.text.AddressRange;
 
 /** What each node's firewall keeps from the other nodes and from browsers. Setup only stops for a port that it needs itself. */
-record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode) {
+record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode, boolean hasSlurm) {
     private static final Pattern NETWORK = Pattern.compile("(\\S+)=([0-9.]++/[0-9]{1,2})");
     private static final Pattern GUEST_DEVICE = Pattern.compile("docker|br-\\p{XDigit}{12}|virbr|podman|cni|lx[cd]|flannel");
 
@@ -20,7 +20,7 @@ record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode) {
         List<Firewall> firewalls = Firewall.read(node.get("ufw"), node.get("nft"));
         List<Senders> senders = firewalls.isEmpty() ? List.of() : senders(node);
         List<Obstacle> obstacles = firewalls.stream()
-                .flatMap(firewall -> firewall.obstacle(node.ports(!caNode.equals(Optional.of(node))), senders).stream())
+                .flatMap(firewall -> firewall.obstacle(node.ports(!caNode.equals(Optional.of(node)), hasSlurm), senders).stream())
                 .toList();
         return obstacles.isEmpty() ? Optional.empty() : Optional.of(Obstacle.merge(obstacles));
     }

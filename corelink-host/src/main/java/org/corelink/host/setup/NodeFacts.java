@@ -48,6 +48,17 @@ record NodeFacts(String target, Map<String, String> values, Optional<SetupState>
         return new NodeFacts(target, values, state, received);
     }
 
+    /** The same with more facts. */
+    NodeFacts with(List<String> lines) {
+        Map<String, String> all = new TreeMap<>(parse(target, lines, received).values);
+        all.putAll(values);
+        return new NodeFacts(target, all, state, received);
+    }
+
+    boolean usesSlurm() {
+        return get("queue").equalsIgnoreCase("slurm");
+    }
+
     String get(String key) {
         return values.getOrDefault(key, "");
     }
@@ -77,8 +88,8 @@ record NodeFacts(String target, Map<String, String> values, Optional<SetupState>
         }
     }
 
-    ClusterPorts ports(boolean hasJoined) {
-        return new ClusterPorts(port("port"), port("gossip-port"), port("invite-port"), port("ca-port"), hasJoined);
+    ClusterPorts ports(boolean hasJoined, boolean hasSlurm) {
+        return new ClusterPorts(port("port"), port("gossip-port"), port("invite-port"), port("ca-port"), hasJoined, hasSlurm);
     }
 
     private int port(String key) {

@@ -84,7 +84,7 @@ final class NodeShell implements AutoCloseable {
     NodeShell(String target, boolean isLocal, Path lib, boolean canAsk) throws IOException {
         this.target = target;
         this.isLocal = isLocal;
-        script = new String(RegularFile.read(lib.resolve("setup-node"), MAX_SCRIPT_BYTES), StandardCharsets.UTF_8);
+        script = readScript(lib.resolve("setup-slurm")) + readScript(lib.resolve("setup-node"));
         // In a session of its own, sudo leaves the terminal alone, and Ctrl-C doesn't reach dpkg.
         String command = isLocal
                 ? "exec setsid -w " + START
@@ -94,6 +94,10 @@ final class NodeShell implements AutoCloseable {
         shell = new ProgramDialog(
                 List.of("sh", "-c", command + " 2>&1", "sh", target, START),
                 Map.of("SSH_ASKPASS", lib.resolve("setup-askpass").toString(), "SSH_ASKPASS_REQUIRE", "force"));
+    }
+
+    private static String readScript(Path file) throws IOException {
+        return new String(RegularFile.read(file, MAX_SCRIPT_BYTES), StandardCharsets.UTF_8);
     }
 
     String target() {

@@ -56,7 +56,7 @@ final class SetupPlan {
     }
 
     FirewallPlan firewalls() {
-        return new FirewallPlan(nodes, caNode());
+        return new FirewallPlan(nodes, caNode(), false);
     }
 
     enum Action {
@@ -114,7 +114,8 @@ final class SetupPlan {
                         && settings().copiesFor(node).isEmpty());
     }
 
-    String describe(NodeFacts node) {
+    /** {@code lastStep} is what Slurm needs. */
+    String describe(NodeFacts node, Optional<String> lastStep) {
         String version = packageFor(node).map(PackageFile::version).orElse("");
         List<String> steps = new ArrayList<>();
         switch (action(node)) {
@@ -131,7 +132,8 @@ final class SetupPlan {
             steps.add("turn off unencrypted traffic");
         }
         settings().copiesFor(node).forEach(copy -> steps.add(copy.describe()));
-        return list(steps) + (node.has("newer") ? " (it keeps its newer version " + node.get("version") + ")" : "");
+        String own = list(steps);
+        return lastStep.map(step -> steps.isEmpty() ? step : own + ". Then " + step).orElse(own) + (node.has("newer") ? " (it keeps its newer version " + node.get("version") + ")" : "");
     }
 
     private static String list(List<String> steps) {

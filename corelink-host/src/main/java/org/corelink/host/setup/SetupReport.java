@@ -17,7 +17,7 @@ import org.corelink.shared.JsonObject;
 
 /** The end of a setup. It only reports what the nodes themselves see, and what it has tried. */
 @Impure
-record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal) {
+record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal, boolean usesSlurm) {
     private static final int CONNECT_MILLIS = 3_000;
     private static final int HTTPS_PORT = 443;
     private static final int TIMED_OUT = 124;
@@ -124,6 +124,9 @@ record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal) {
                             .hasCode(0)) {
                 unshared.add(node.name());
             }
+            if (usesSlurm) {
+                continue;
+            }
             SetupState.Peer peer = states.get(plan.nodes().indexOf(origin)).peers().stream()
                     .filter(each -> node.isNamed(each.name()))
                     .findFirst()
@@ -149,8 +152,10 @@ record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal) {
             terminal.print("Your home directory on " + origin.name()
                     + (marker.hasCode(0) ? " isn't" : " isn't writable, and may not be") + " shared with "
                     + String.join(", ", unshared)
-                    + ". Clone your project to the same path there, and submit jobs with --node any --snapshot.");
-        } else if (logins.isEmpty()) {
+                    + (usesSlurm
+                            ? ". Slurm copies no files, so put your project and its environment at the same path there."
+                            : ". Clone your project to the same path there, and submit jobs with --node any --snapshot."));
+        } else if (logins.isEmpty() && !usesSlurm) {
             terminal.print("Your jobs can use all these nodes with --node any: SSH works from " + origin.name()
                     + ", and your home directory is shared.");
         }

@@ -47,6 +47,7 @@ class SavedSettingsTest {
             Map.entry("people", List.of("no", "yes")),
             Map.entry("process-kind", List.of("my-sim.py=job", "Blender=desktop", "gpuwatch=service")),
             Map.entry("gpu-activity", List.of("yes", "no")),
+            Map.entry("slurm-turns", List.of("no", "yes")),
             Map.entry("keep-awake", List.of("no", "yes")),
             Map.entry("queue", List.of("slurm", "builtin")),
             Map.entry("queue-order", List.of("fifo", "fair")),

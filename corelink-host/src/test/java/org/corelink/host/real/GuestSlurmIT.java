@@ -3,6 +3,7 @@ package org.corelink.host.real;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.RealHost.await;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -33,14 +34,8 @@ class GuestSlurmIT {
         try (GuestHost guest = new GuestHost(directory, "gpu1")) {
             RealHost host = guest.host();
             guest.powerOn();
-            host.write("/usr/local/bin/show", SHOW);
-            host.write(
-                    "/etc/tmpfiles.d/gpus.conf",
-                    IntStream.range(0, StandInGpus.COUNT)
-                            .mapToObj(gpu -> "c /dev/nvidia%1$d 666 - - - 195:%1$d\n".formatted(gpu))
-                            .collect(Collectors.joining()));
-            host.run("chmod 755 /usr/local/bin/show; systemd-tmpfiles --create gpus.conf; systemctl enable munge"
-                    + " slurmctld slurmd");
+            addDevices(host);
+            host.run("systemctl enable munge slurmctld slurmd");
             Slurm slurm = Slurm.startInstalled(host, true, "MessageTimeout=60", "BatchStartTimeout=40");
             slurm.sbatch("ben", "--no-requeue --gres=gpu:2 --wrap 'sleep 3000'");
 
@@ -81,5 +76,36 @@ class GuestSlurmIT {
                             .isEqualTo(running));
             assertThat(host.runAs("anna", "corelink logs " + running).lines()).hasSize(1);
         }
+    }
+
+    @Test
+    void theSlurmOfSetupConfinesJobsAndComesBackAfterAPowerCut(@TempDir Path directory) throws Exception {
+        try (GuestHost guest = new GuestHost(directory, "gpu1")) {
+            RealHost host = guest.host();
+            guest.powerOn();
+            addDevices(host);
+            // The guest is so slow that Slurm needs the admin's own timeouts.
+            host.write("/etc/slurm/slurm.conf", "MessageTimeout=60\n# Begin of corelink setup\n");
+
+            assertThat(host.run("corelink setup --yes --new-cluster --queue slurm")).contains("Slurm runs the jobs");
+            host.run("sleep 10; sync");
+            guest.cutPower();
+            guest.powerOn();
+
+            await(TIMEOUT, () -> assertThat(host.run("sinfo --noheader --format=%T")).isEqualTo("idle"));
+            host.runAs("ben", "sbatch --gres=gpu:2 --wrap 'sleep 3000'");
+            await(TIMEOUT, () -> host.run("squeue --states=R | grep ben"));
+            assertThat(host.runAs("anna", "corelink run show")).isEqualTo("visible 0 devices 2");
+        }
+    }
+
+    private static void addDevices(RealHost host) throws IOException {
+        host.write("/usr/local/bin/show", SHOW);
+        host.write(
+                "/etc/tmpfiles.d/gpus.conf",
+                IntStream.range(0, StandInGpus.COUNT)
+                        .mapToObj(gpu -> "c /dev/nvidia%1$d 666 - - - 195:%1$d\n".formatted(gpu))
+                        .collect(Collectors.joining()));
+        host.run("chmod 755 /usr/local/bin/show; systemd-tmpfiles --create gpus.conf");
     }
 }

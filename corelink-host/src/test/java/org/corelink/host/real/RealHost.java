@@ -192,6 +192,21 @@ final class RealHost {
         }
     }
 
+    /** Makes a program's Debian packages the only ones that apt can install. */
+    void offerPackages(String program) throws IOException {
+        run("""
+            mkdir /srv/packages; cd /srv/packages
+            for file in /mnt/%s/debian/*.deb; do
+                ln -s $file $((++count)).deb
+                dpkg-deb --field $file
+                printf 'Filename: ./%%s.deb\\nSize: %%s\\nSHA256: %%s\\n\\n' $count $(stat -c %%s $file) $(sha256sum <$file | cut -c 1-64)
+            done >Packages
+            rm -f /etc/apt/sources.list.d/*
+            echo 'deb [trusted=yes] file:/srv/packages ./' >/etc/apt/sources.list
+            apt-get update
+            """.formatted(program));
+    }
+
     /** Mounts a stand-in disk: a tmpfs with the name of a device, because a loop device would belong to the whole machine. */
     void addDisk(String device, String mountPoint, int gibibytes) throws IOException {
         run("mkdir -p %2$s; mount -t tmpfs -o size=%3$dg %1$s %2$s".formatted(device, mountPoint, gibibytes));

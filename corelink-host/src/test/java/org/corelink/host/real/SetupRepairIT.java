@@ -65,6 +65,7 @@ public class SetupRepairIT {
 
     private static void updateNames() throws IOException {
         for (RealHost host : hosts()) {
+            host.run("ip neighbour flush all");
             for (RealHost other : hosts()) {
                 host.run("sed -i '/^10.* %2$s$/d' /etc/hosts; echo %1$s %2$s >>/etc/hosts".formatted(other.address(), other.name()));
             }

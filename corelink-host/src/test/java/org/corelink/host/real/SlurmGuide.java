@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.corelink.host.release.DocumentedCommands;
 
-/** Follows the manual's page "Move to Slurm" as admin, on the hosts ws1, ws2 and ws3. */
+/** Follows the steps by hand of "Move to Slurm" as admin, on the hosts ws1, ws2 and ws3. */
 final class SlurmGuide {
     private static final String PAGE = "slurm.md";
     private static final String ADMIN = "admin";
@@ -24,23 +24,6 @@ final class SlurmGuide {
 
     private static List<String> commands(String heading) throws IOException {
         return DocumentedCommands.under(PAGE, "## " + heading);
-    }
-
-    /** The hosts have no package server, so they get the same packages from the cache. */
-    void install() throws IOException {
-        String cached = RealHost.resource("programs.txt")
-                .lines()
-                .filter(line -> line.startsWith("slurm "))
-                .findFirst()
-                .orElseThrow();
-        for (String command : commands("Install Slurm")) {
-            assertThat(cached.split(" +", -1))
-                    .contains(command.replaceFirst(".* apt install ", "").split(" ", -1));
-        }
-        for (RealHost host : hosts) {
-            host.install("slurm");
-        }
-        prepare();
     }
 
     /** Adds what the guide takes for granted. */
@@ -96,5 +79,29 @@ final class SlurmGuide {
     /** The output of the last section's commands. */
     String tryIt() throws IOException {
         return controller.runAs(ADMIN, String.join("\n", commands("Try it")));
+    }
+
+    /** Each job holds its GPU until a file with its name exists in a shared directory. The cluster has 12 free GPUs. */
+    static void assertUsersTakeTurns(RealHost host, String directory) throws IOException {
+        String submit = "cd " + directory + "; corelink run -d --node any %s -- sh -c 'echo %s $(hostname) >>starts; until [ -e"
+                + " all ] || [ -e %2$s ]; do sleep 1; done' 2>/dev/null";
+        host.run("install -m 666 /dev/null " + directory + "/starts");
+        host.runAs("anna", submit.formatted("--param i=1..12", "early{i}"));
+        await(() -> assertThat(host.run("cat " + directory + "/starts").lines()).hasSize(12));
+        host.runAs("anna", submit.formatted("--param i=1..5", "anna{i}"));
+        host.runAs("ben", submit.formatted("--param i=1..3", "ben{i}"));
+        host.runAs("anna", submit.formatted("--first", "urgent"));
+
+        // Each job that starts on the one free GPU ends immediately.
+        String onWs3 = host.run("grep -m 1 ws3 " + directory + "/starts").split(" ", 2)[0];
+        host.run("cd " + directory + "; touch urgent anna{1..5} ben{1..3} " + onWs3);
+        await(Duration.ofMinutes(4), () -> assertThat(host.run("cat " + directory + "/starts").lines()).hasSize(21));
+
+        assertThat(host.run("tail -n 9 " + directory + "/starts").lines().toList())
+                .allMatch(line -> line.endsWith(" ws3"))
+                .extracting(line -> line.split(" ", 2)[0])
+                .containsExactly("ben1", "urgent", "ben2", "anna1", "ben3", "anna2", "anna3", "anna4", "anna5");
+        host.run("touch " + directory + "/all");
+        await(() -> assertThat(host.run("squeue --noheader")).isEmpty());
     }
 }

@@ -2,8 +2,11 @@ package org.corelink.host.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.RealHost.await;
+import static org.corelink.host.real.SetupLab.expect;
+import static org.corelink.host.real.SetupLab.type;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three hosts run the manual's sweep with their own queues, move to Slurm by the manual, and run it again. */
-@RealPrograms({"slurm", "smtp"})
+/** Three hosts run the manual's sweep with their own queues, move to Slurm with one setup, and run it again. */
+@RealPrograms({"slurm", "smtp", "firewalls"})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SlurmSweepIT {
     private static final int JOBS = 60;
@@ -62,6 +65,8 @@ class SlurmSweepIT {
         systemctl start slurmd corelink
         """;
 
+    private static final String MOVE = "corelink setup --queue slurm ws1 ws2 ws3";
+
     private static RealLan lan;
     private static List<RealHost> hosts;
     private static RealHost ws1;
@@ -74,7 +79,9 @@ class SlurmSweepIT {
         Lab.shareHomes(hosts);
         for (RealHost host : hosts) {
             host.run("ln -sf /usr/bin/python3 /usr/local/bin/python");
-            host.startCoreLink();
+            prepare(host);
+            host.installCoreLink();
+            host.restartCoreLink();
         }
         Lab.encrypt(hosts);
         Lab.collectEmail(ws1);
@@ -82,6 +89,15 @@ class SlurmSweepIT {
             await(() -> assertThat(host.rows("free", "node")).hasSize(hosts.size() * StandInGpus.COUNT));
             await(() -> assertThat(host.api("jobs").path("unlistedNodes")).isEmpty());
         }
+    }
+
+    private static void prepare(RealHost host) throws IOException {
+        SetupLab.prepare(host);
+        host.write("/var/cache/corelink.deb", Files.readAllBytes(DebianPackage.file()));
+        host.write("/etc/sudoers.d/test", "admin ALL=(ALL) NOPASSWD: ALL\n");
+        host.offerPackages("slurm");
+        // As on a real node, the packages start their services.
+        host.run("rm /usr/sbin/policy-rc.d");
     }
 
     @AfterAll
@@ -140,14 +156,45 @@ class SlurmSweepIT {
 
     @Test
     @Order(2)
-    void guideMovesTheClusterToSlurm() throws IOException {
-        SlurmGuide guide = new SlurmGuide(hosts);
-        guide.install();
-        guide.configure();
-        guide.start();
-        guide.handOver();
+    void setupLooksFirstAndMovesTheClusterToSlurm() throws IOException {
+        RealHost ws2 = hosts.get(1);
+        RealHost ws3 = hosts.getLast();
+        assertThat(DocumentedCommands.under("slurm.md", "## Set it up").getFirst()).isEqualTo("./" + MOVE);
+        // Only SSH knows the names at first.
+        for (RealHost host : hosts) {
+            ws1.runAs("admin", "printf 'Host %s\\nHostName %s\\n' >>.ssh/config".formatted(host.name(), host.address()));
+        }
+        ws3.install("firewalls");
+        ws3.run("sed -i 's/^IPV6=.*/IPV6=no/; /^IPT_SYSCTL/d' /etc/default/ufw; ufw logging off; ufw allow 22,443/tcp; ufw allow"
+                + " 47100:47101/udp; ufw --force enable");
+        String running = ws2.runAs("anna", "corelink run -d sleep 600");
 
-        assertThat(guide.tryIt()).contains("idle ws[1-3]", "\nws2\n").endsWith("(printenv) finished: exit code 0");
+        String refusal = expect(3, type(ws1, MOVE));
+
+        assertThat(refusal).contains("ws2: It has jobs that Slurm wouldn't know about: " + running, "ws3: ufw is blocking TCP 6817");
+        ws1.run("test ! -e /etc/slurm");
+        for (String line : refusal.lines().filter(each -> each.contains("sudo ")).toList()) {
+            expect(0, type(ws1, line.replaceFirst(".*, run: ", "")));
+        }
+        ws2.runAs("anna", "corelink kill " + running);
+        ws3.run("systemctl mask slurmd");
+        assertThat(expect(130, type(ws1, MOVE, "Installing Slurm", RealHost.PASSWORD))).contains("You lose reserve");
+        assertThat(expect(1, type(ws1, MOVE))).contains("ws3: Slurm didn't start", "run the same command again");
+        assertThat(ws3.runAs("anna", "id=$(corelink run -d true); corelink wait $id")).startsWith("ws3/");
+        ws3.run("systemctl unmask slurmd");
+        for (String step : List.of("Starting Slurm", "Trying a job", "Setting queue")) {
+            assertThat(expect(130, type(ws1, MOVE, step, RealHost.PASSWORD))).contains(step);
+        }
+        String output = expect(0, type(ws1, MOVE));
+
+        String key = ws1.run("base64 -w 0 /etc/munge/munge.key | cut -c 1-40");
+        for (RealHost host : hosts) {
+            assertThat(output + host.run("journalctl; grep -rs '' /home/admin /var/log/apt || true")).doesNotContain(key);
+            await(() -> assertThat(host.rows("free", "node")).hasSize(hosts.size() * StandInGpus.COUNT));
+        }
+        assertThat(new SlurmGuide(hosts).tryIt()).contains("idle ws[1-3]", "\nws2\n").endsWith("(printenv) finished: exit code 0");
+        assertThat(expect(0, type(ws1, "corelink setup ws1 ws2 ws3"))).contains("nothing to do").doesNotContain("Continue?");
+        assertThat(ws2.runAs("anna", "corelink run --node ws3 -- hostname")).isEqualTo("ws3");
     }
 
     @Test
@@ -209,6 +256,14 @@ class SlurmSweepIT {
 
     @Test
     @Order(5)
+    void twoUsersTakeTurnsAndAJobStartsWhereverAGpuGetsFree() throws IOException {
+        ws1.run("scancel --user ben; install -d -m 777 /home/turns");
+        await(() -> assertThat(ws1.run("sinfo --noheader --format='%D %T'")).isEqualTo("3 idle"));
+        SlurmGuide.assertUsersTakeTurns(ws1, "/home/turns");
+    }
+
+    @Test
+    @Order(6)
     void nodeWithItsOwnHomeKeepsTheLogAndTheJobFile() throws IOException {
         hosts.getLast()
                 .run("cp -a /home/anna/.ssh /root/keys; mount -t tmpfs -o uid=$(id -u anna) home /home/anna; cp -a"
@@ -220,5 +275,63 @@ class SlurmSweepIT {
         assertThat(ws1.tryAs("anna", "corelink wait $(corelink rerun " + id + ")")
                         .exitCode())
                 .isEqualTo(3);
+    }
+
+    @Test
+    @Order(7)
+    void laterRunsKeepSlurmInStep() throws IOException {
+        RealHost ws3 = hosts.getLast();
+        RealHost ws4 = lan.boot("ws4");
+        ws4.gpus().set("count", 0);
+        prepare(ws4);
+        addNames(List.of(ws1, hosts.get(1), ws3, ws4));
+        ws3.gpus().set("1.name", "NVIDIA GeForce RTX 3090");
+        ws3.restartCoreLink();
+        ws1.run("printf '# Ours\\nKillWait=45\\n' >>/etc/slurm/slurm.conf");
+
+        assertThat(expect(0, type(ws1, "corelink setup ws1 ws2 ws3 ws4"))).contains("ws4  Trying a job");
+
+        assertThat(ws4.run("sinfo --noheader --Node --format='%N %T %G'; scontrol show config | grep KillWait"))
+                .contains("ws3 idle gpu:h100_80gb_hbm3:3,gpu:rtx_3090:1", "ws4 idle (null)", "= 45 sec");
+        assertThat(ws4.runAs("anna", "cd /; corelink run -- hostname")).matches("ws[123]");
+        assertThat(ws1.run("srun --gres=gpu:rtx_3090:1 printenv SLURMD_NODENAME SLURM_STEP_GPUS")).isEqualTo("ws3\n1");
+        assertThat(expect(0, type(ws1, "corelink setup ws2"))).contains("nothing to do");
+        lan.destroy(ws4);
+    }
+
+    private static void addNames(List<RealHost> all) throws IOException {
+        for (RealHost host : all) {
+            host.run("ip neighbour flush all");
+            for (RealHost other : all) {
+                host.run("echo " + other.address() + " " + other.name() + " >>/etc/hosts");
+            }
+        }
+    }
+
+    @Test
+    @Order(8)
+    void aLostControllerIsReplacedAndTheLabCanGoBack() throws IOException {
+        RealHost ws2 = hosts.get(1);
+        lan.destroy(ws1);
+        RealHost fresh = lan.bootAgain("ws1", 1);
+        prepare(fresh);
+        addNames(List.of(fresh, ws2, hosts.getLast()));
+        ws2.runAs("admin", "rm -f .ssh/known_hosts");
+        await(() -> assertThat(ws2.run("corelink status --json")).contains("\"onlineNodeCount\":2"));
+
+        assertThat(expect(0, type(ws2, "corelink setup --new-ca ws1 ws2 ws3"))).contains("queue is lost", "controller on ws1");
+
+        String id = ws2.runAs("anna", "cd /; corelink run -d sleep 600");
+        assertThat(id).matches("slurm/[0-9]{7}");
+        assertThat(fresh.run("grep -B 1 ^KillWait /etc/slurm/slurm.conf")).isEqualTo("# Ours\nKillWait=45");
+        String back = DocumentedCommands.under("slurm.md", "## Go back").getFirst().substring("./".length());
+        assertThat(expect(3, type(ws2, back))).contains("Slurm still has jobs: " + id);
+        ws2.runAs("anna", "corelink kill " + id);
+        await(() -> assertThat(ws2.run("squeue --noheader")).isEmpty());
+        expect(0, type(ws2, back));
+        for (RealHost host : List.of(fresh, ws2)) {
+            assertThat(host.runAs("anna", "corelink wait $(corelink run -d true)")).startsWith(host.name() + "/");
+            assertThat(host.run("dpkg -s slurmd | grep ^Status; pgrep -l 'slurm|munge' || true")).isEqualTo("Status: install ok installed");
+        }
     }
 }

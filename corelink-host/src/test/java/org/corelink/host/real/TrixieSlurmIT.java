@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three hosts with Debian 13 move to Slurm by the manual. They share their homes, and take no SSH from each other. */
+/** Three hosts with Debian 13 move to Slurm by hand, and later with setup. They share their homes, and take no SSH from each other. */
 @RealPrograms("systemd")
 @Prerequisites("trixie-slurm")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
@@ -47,7 +47,8 @@ class TrixieSlurmIT {
         }
         guide.start();
         for (RealHost host : hosts) {
-            host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+            SetupLab.prepare(host);
+            host.installCoreLink();
             host.run("printf '# No line feed' >>/etc/corelink.conf");
         }
         guide.handOver();
@@ -126,5 +127,29 @@ class TrixieSlurmIT {
                 .containsOnlyOnce("finished: exit code 0");
         assertThat(ws1.tryAs("anna", "corelink rerun --yes " + search).output())
                 .contains("Nothing to rerun", "1 already rerun");
+    }
+
+    @Test
+    @Order(4)
+    void setupLeavesThisSlurmAloneAndCanSetUpItsOwn() throws IOException {
+        String setup = "corelink setup --yes --queue slurm ws1 ws2 ws3";
+        assertThat(SetupLab.expect(3, ws1.tryAs("admin", setup))).contains("a Slurm that setup didn't configure");
+        assertThat(ws1.runAs("admin", "corelink setup --yes ws1 ws2 ws3")).doesNotContain("Slurm...");
+        for (RealHost host : hosts) {
+            host.run("systemctl stop slurmd slurmctld; pkill slurmstepd || true; rm -r /etc/slurm/* /etc/corelink.conf /var/lib/slurm/*/*"
+                    + " /home/anna/.local || true; mungekey --force; chown munge: /etc/munge/munge.key");
+            host.restartCoreLink();
+        }
+
+        RealHost.Result first = ws1.tryAs("admin", setup);
+        if (ws1.run("cat /proc/self/cgroup").lines().count() > 1) {
+            first = ws1.tryAs("admin", SetupLab.after("To go without, run:", SetupLab.expect(3, first)));
+        }
+
+        assertThat(SetupLab.expect(0, first)).contains("Slurm runs the jobs");
+        ws1.run("install -d -m 777 /home/turns");
+        await(() -> assertThat(ws1.rows("free", "node")).hasSize(hosts.size() * StandInGpus.COUNT));
+        SlurmGuide.assertUsersTakeTurns(ws1, "/home/turns");
+        assertThat(ws1.runAs("admin", "corelink setup ws1 ws2 ws3").lines().filter(line -> line.endsWith("nothing to do"))).hasSize(3);
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,7 +84,7 @@ class SetupPlanTest {
     void otherNodesOnlyGetWhatTheyLack(String first, String second, String steps) {
         SetupPlan plan = plan(first, second);
         assertThat(plan.problems((_, command) -> command)).isEmpty();
-        assertThat(plan.describe(plan.nodes().getLast())).isEqualTo(steps);
+        assertThat(plan.describe(plan.nodes().getLast(), Optional.empty())).isEqualTo(steps);
     }
 
     @Test
@@ -105,8 +106,8 @@ class SetupPlanTest {
         SetupPlan plan = plan(true, first, second);
 
         assertThat(plan.problems((_, command) -> command)).isEmpty();
-        assertThat(plan.describe(plan.nodes().getFirst())).endsWith(firstSteps);
-        assertThat(plan.describe(plan.nodes().getLast())).isEqualTo(secondSteps);
+        assertThat(plan.describe(plan.nodes().getFirst(), Optional.empty())).endsWith(firstSteps);
+        assertThat(plan.describe(plan.nodes().getLast(), Optional.empty())).isEqualTo(secondSteps);
         assertThat(plan.warnings((_, command) -> command)).singleElement().asString().contains("browsers will need");
     }
 

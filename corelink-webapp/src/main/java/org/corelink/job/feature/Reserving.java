@@ -41,6 +41,7 @@ import org.corelink.job.run.RunService;
 import org.corelink.job.run.RunnerUnit;
 import org.corelink.job.run.SlurmService;
 import org.corelink.job.run.SweepIds;
+import org.corelink.job.slurm.GpuDevices;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.AllocationWatch;
@@ -97,6 +98,7 @@ public final class Reserving implements Feature {
             Optional<JobRecorder> recorder,
             QueueEngine engine,
             QueueOrder order,
+            boolean takesTurnsInSlurm,
             Accounts accounts,
             RunnerUnit unit,
             Runnable publish,
@@ -138,7 +140,7 @@ public final class Reserving implements Feature {
                                 runs,
                                 recorder.orElseThrow(),
                                 accounts,
-                                new SlurmService(listing, jobs, recorder.orElseThrow(), runs.messages()),
+                                new SlurmService(listing, jobs, recorder.orElseThrow(), runs.messages(), takesTurnsInSlurm),
                                 new SweepIds((since, filter) ->
                                         console.get(JobTracker.class).records(since, filter)))
                         .commands())
@@ -192,7 +194,7 @@ public final class Reserving implements Feature {
                 tracker::onSentElsewhere,
                 engine);
         LocalCommand queueEngine = LocalCommand.forAnyone("queue-engine", _ -> LocalReply.ok(engine.name()));
-        return Stream.of(reserving, placement.commands().stream(), Stream.of(queueEngine), new JobIdCommands(tracker, recorder).all().stream())
+        return Stream.of(reserving, placement.commands().stream(), Stream.of(queueEngine, LocalCommand.forViewers("gpu-devices", _ -> GpuDevices.describe(console.view()))), new JobIdCommands(tracker, recorder).all().stream())
                 .flatMap(commands -> commands)
                 .toList();
     }

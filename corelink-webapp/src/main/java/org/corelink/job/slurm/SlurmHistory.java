@@ -17,9 +17,12 @@ import org.jspecify.annotations.Nullable;
  * serves the command that has sent it.
  *
  * @param rows by their IDs in Slurm. A job that has noted no end counts as failed
+ * @param submitted the jobs that have only noted their submission, in the state {@link #NEVER_STARTED}
  * @param reruns the short ID of each job's latest rerun
  */
-record SlurmHistory(Map<String, SlurmRow> rows, Map<String, String> reruns) {
+record SlurmHistory(Map<String, SlurmRow> rows, Map<String, SlurmRow> submitted, Map<String, String> reruns) {
+    static final String NEVER_STARTED = "NEVER_STARTED";
+
     private static final Pattern EVENT = Pattern.compile("([1-9][0-9]{0,9})\t([0-9]{1,11})\t([a-z]++)\t(.*+)");
     private static final Pattern START =
             Pattern.compile("([0-9]{1,9})\t([\\w.-]{1,255})\t(\\w*+)\t([^\t]*+)\t([^\t]*+).*+");
@@ -27,8 +30,9 @@ record SlurmHistory(Map<String, SlurmRow> rows, Map<String, String> reruns) {
 
     /** Reads events in the order of their times, and skips damaged and unknown ones. */
     static SlurmHistory parse(String text, String user) {
-        SlurmHistory history = new SlurmHistory(new LinkedHashMap<>(), new HashMap<>());
+        SlurmHistory history = new SlurmHistory(new LinkedHashMap<>(), new LinkedHashMap<>(), new HashMap<>());
         text.lines().map(EVENT::matcher).filter(Matcher::matches).forEach(event -> history.add(event, user));
+        history.submitted.keySet().removeAll(history.rows.keySet());
         return history;
     }
 
@@ -42,17 +46,9 @@ record SlurmHistory(Map<String, SlurmRow> rows, Map<String, String> reruns) {
         if (kind.equals("start") && start.matches()) {
             // Slurm's numbers start again if its state is deleted.
             reruns.remove(id);
-            rows.put(
-                    id,
-                    new SlurmRow(
-                            id,
-                            user,
-                            Integer.parseInt(start.group(1)),
-                            start.group(2),
-                            "",
-                            SlurmLookup.COMMENT + start.group(4),
-                            SlurmLookup.SWEEP + start.group(3),
-                            new SlurmStatus("FAILED", start.group(5), time, time, null, null)));
+            rows.put(id, row(id, user, start, start.group(2), new SlurmStatus("FAILED", start.group(5), time, time, null, null)));
+        } else if (kind.equals("submit") && start.matches()) {
+            submitted.put(id, row(id, user, start, "", new SlurmStatus(NEVER_STARTED, start.group(5), time, null, time, null)));
         } else if (kind.equals("rerun")) {
             reruns.put(id, PrintableText.clean(details, MAX_ID));
         } else if (kind.equals("stop") && row != null) {
@@ -66,6 +62,11 @@ record SlurmHistory(Map<String, SlurmRow> rows, Map<String, String> reruns) {
                     : row.status().state();
             end(row, state, time, new ExitReason.Code(Integer.parseInt(details)));
         }
+    }
+
+    private static SlurmRow row(String id, String user, Matcher job, String node, SlurmStatus status) {
+        return new SlurmRow(
+                id, user, Integer.parseInt(job.group(1)), node, "", SlurmLookup.COMMENT + job.group(4), SlurmLookup.SWEEP + job.group(3), status);
     }
 
     private void end(SlurmRow row, String state, Instant time, @Nullable ExitReason exit) {

@@ -28,6 +28,8 @@ import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.RecordHead;
+import org.corelink.job.cluster.Replicas;
 import org.corelink.job.slurm.SlurmListing.Snapshot;
 import org.corelink.node.slurm.SlurmRow;
 import org.corelink.node.slurm.SlurmStatus;
@@ -60,6 +62,10 @@ public final class SlurmLookup {
     private final JobTracker tracker;
     private final Reader reader;
     private final boolean isPresent;
+
+    /** Whether a job that has started anywhere has a record here. */
+    private final boolean hasAllRecords;
+
     private final Supplier<Snapshot> source;
     private final Map<String, Optional<JobPart>> accounted = new HashMap<>();
     private @Nullable Snapshot snapshot;
@@ -67,7 +73,7 @@ public final class SlurmLookup {
     private @Nullable Map<String, JobPart> records;
     private @Nullable Map<String, String> reruns;
     private String accountingFailure = "";
-    private SlurmHistory history = new SlurmHistory(Map.of(), Map.of());
+    private SlurmHistory history = new SlurmHistory(Map.of(), Map.of(), Map.of());
 
     /**
      * Who asks.
@@ -91,6 +97,9 @@ public final class SlurmLookup {
         this.tracker = tracker;
         this.reader = reader;
         isPresent = listing.isPresent(view);
+        hasAllRecords = view.nodes().stream()
+                .filter(node -> !node.self())
+                .allMatch(node -> reader.onlyNode == null && node.isAlive() && RecordHead.of(node).isPresent());
         this.source = isPresent ? source : () -> Snapshot.NONE;
     }
 
@@ -123,7 +132,7 @@ public final class SlurmLookup {
     }
 
     public boolean hasHistory() {
-        return !history.rows().isEmpty();
+        return !history.rows().isEmpty() || !history.submitted().isEmpty();
     }
 
     /** The reader's latest rerun of a job, also if the job's node wasn't told of it; empty for none. */
@@ -228,9 +237,21 @@ public final class SlurmLookup {
 
     /** Without Slurm's list, a job that has noted no end may still be running. */
     private Optional<SlurmRow> remembered(String id) {
+        if (hasNeverStarted(id) && isPresent && snapshot().failure().isEmpty()) {
+            return Optional.ofNullable(history.submitted().get(id));
+        }
         return Optional.ofNullable(history.rows().get(id))
                 .filter(row -> row.status().end() != null
                         || (isPresent && snapshot().failure().isEmpty()));
+    }
+
+    /** Without a shared home, a job notes its start on another node. Its record then says so, as long as that is kept. */
+    private boolean hasNeverStarted(String id) {
+        SlurmRow row = history.submitted().get(id);
+        return row != null
+                && hasAllRecords
+                && !records().containsKey(id)
+                && row.status().submitted().isAfter(Instant.now().minus(Replicas.KEPT));
     }
 
     /** The database has its own rules of privacy, so only owners get its rows. */
@@ -249,7 +270,7 @@ public final class SlurmLookup {
 
     /** The rows that a list of jobs gets besides its records. Without {@code queue = slurm}, those are only CoreLink's own jobs. */
     public List<Unrecorded> unrecorded() {
-        Stream<SlurmRow> forgotten = history.rows().keySet().stream()
+        Stream<SlurmRow> forgotten = Stream.concat(history.rows().keySet().stream(), history.submitted().keySet().stream())
                 .filter(id -> !rows().containsKey(id))
                 .flatMap(id -> remembered(id).stream());
         return unrecorded(Stream.concat(rows().values().stream(), forgotten)
@@ -318,7 +339,15 @@ public final class SlurmLookup {
                         && Duration.between(end, snapshot().time()).abs().compareTo(RECORD_DELAY) < 0)) {
             return null;
         }
-        return row.nodes().isEmpty() && status.state().equals("FAILED")
+        if (status.state().equals(SlurmHistory.NEVER_STARTED)) {
+            // Somebody may also have cancelled it with scancel, so "rerun failed" must leave it alone.
+            return unknown.because(JobResult.Cause.NOT_STARTED, JobState.STOPPED);
+        }
+        // After a failed prolog, Slurm lists the job as cancelled on its node.
+        boolean hasFailedToStart = row.nodes().isEmpty()
+                ? status.state().equals("FAILED")
+                : hasNeverStarted(row.id()) && status.state().matches("CANCELLED|FAILED");
+        return hasFailedToStart
                 ? unknown.because(JobResult.Cause.NOT_STARTED, JobState.FAILED)
                 : SlurmResult.of(status, unknown);
     }

@@ -99,6 +99,14 @@ public record ConsoleSettings(
         QueueOrder queueOrder,
 
         @ConsoleOption(
+                name = "--slurm-turns",
+                value = "CHOICE",
+                standard = "no",
+                description = "With Slurm, let users take turns by giving their detached jobs a nice value: yes or no (default:"
+                        + " ${DEFAULT-VALUE}). Only for a Slurm with PriorityType=priority/basic.")
+        boolean slurmTurns,
+
+        @ConsoleOption(
                 name = "--keep-awake",
                 value = "CHOICE",
                 standard = "yes",
