@@ -101,13 +101,15 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
                 "SrunPortRange=" + ClusterPorts.SRUN_RANGE,
                 "FirstJobId=" + (hasLostState() ? (firstId + ID_STEP) % MAX_FIRST_ID : firstId)));
         List<String> gpuNodes = nodeLines.stream().filter(line -> gpus(line) > 0).toList();
-        gpuNodes.stream()
-                .mapToLong(line -> Math.max(1, cores(line) / gpus(line)) * number(line, "ThreadsPerCore"))
-                .min()
-                .ifPresent(cpus -> lines.add("DefCpuPerGPU=" + cpus));
-        lines.addAll(nodeLines);
         // Each job takes a core, so a node with fewer cores than GPUs has to share them.
         long jobsPerCore = gpuNodes.stream().mapToLong(line -> Math.ceilDiv(gpus(line), cores(line))).max().orElse(1);
+        if (jobsPerCore == 1) {
+            gpuNodes.stream()
+                    .mapToLong(line -> cores(line) / gpus(line) * number(line, "ThreadsPerCore"))
+                    .min()
+                    .ifPresent(cpus -> lines.add("DefCpuPerGPU=" + cpus));
+        }
+        lines.addAll(nodeLines);
         lines.add("PartitionName=main Nodes=ALL Default=YES" + (jobsPerCore > 1 ? " OverSubscribe=FORCE:" + jobsPerCore : ""));
         return lines;
     }

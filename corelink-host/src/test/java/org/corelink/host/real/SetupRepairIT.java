@@ -240,7 +240,7 @@ public class SetupRepairIT {
             host.runAs("anna", "corelink reserve --gpu 0 --for 5d; corelink reserve --gpu 1 --from 'tomorrow 23:00' --for 1h;"
                     + " for i in $(seq " + JOBS + "); do corelink run -d --name leaving sleep 600; done");
         }
-        await(() -> assertThat(ws2.run("corelink jobs -q leaving").lines()).hasSize(2 * JOBS));
+        await(() -> assertThat(ws2.run("corelink jobs -q leaving 2>/dev/null").lines()).hasSize(2 * JOBS));
         List<String> steps = DocumentedCommands.under("access.md", "## Remove a user");
 
         for (RealHost host : hosts()) {
@@ -258,11 +258,14 @@ public class SetupRepairIT {
     void theCaNodeCanRetire() throws IOException {
         assertThat(expect(1, ws2.tryAs("admin", "corelink remove ws1"))).contains("ws1 is online").doesNotContain("kill");
         ws1.runAs("ben", "corelink run -d sleep 600");
+        await(() -> ws1.run("pgrep -u ben -xf 'sleep 600'"));
         String purged = ws1.run("apt-get purge -y corelink");
         assertThat(purged).contains("/var/cache/corelink.deb");
-        ws1.run(after("To stop them, run:", purged) + "; " + after("To delete them, run:", purged));
-        assertThat(ws1.run("find /etc /opt /usr/bin /usr/lib/systemd /usr/share/man /var/lib /var/cache /var/backups -iname '*corelink*'"
-                        + " -not -path '/var/lib/systemd/*'; pgrep -u ben -ax sleep || true"))
+        String job = ws1.run("pgrep -u ben -xf 'sleep 600'");
+        assertThat(ws1.tryAs("root", after("To find their processes, run:", purged)).output()).contains("/proc/" + job + "/");
+        ws1.run(after("To delete them, run:", purged));
+        assertThat(ws1.run("test ! -e /opt/corelink; find /etc /usr/bin /usr/lib/systemd /usr/share/man /var/lib /var/cache /var/backups -iname '*corelink*'"
+                        + " -not -path '/var/lib/systemd/*'"))
                 .isEmpty();
 
         assertThat(ws2.runAs("admin", "corelink setup --yes --new-ca ws2 ws3")).contains("replace the lost CA", "2 nodes are online");

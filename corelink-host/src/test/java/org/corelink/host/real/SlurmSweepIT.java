@@ -291,7 +291,7 @@ class SlurmSweepIT {
 
         assertThat(expect(0, type(ws1, "corelink setup ws1 ws2 ws3 ws4"))).contains("ws4  Trying a job");
 
-        assertThat(ws4.run("sinfo --noheader --Node --format='%N %T %G'; scontrol show config | grep KillWait"))
+        assertThat(ws4.run("sinfo --noheader --Node --format='%N %T %60G'; scontrol show config | grep KillWait"))
                 .contains("ws3 idle gpu:h100_80gb_hbm3:3,gpu:rtx_3090:1", "ws4 idle (null)", "= 45 sec");
         assertThat(ws4.runAs("anna", "cd /; corelink run -- hostname")).matches("ws[123]");
         assertThat(ws1.run("srun --gres=gpu:rtx_3090:1 printenv SLURMD_NODENAME SLURM_STEP_GPUS")).isEqualTo("ws3\n1");

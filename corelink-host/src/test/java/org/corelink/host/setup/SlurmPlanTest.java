@@ -77,6 +77,13 @@ class SlurmPlanTest {
     }
 
     @Test
+    void aNodeWithFewerCoresThanGpusCanUseThemAll() {
+        SlurmPlan plan = plan("hardware=CoresPerSocket=1;gpu/dev/nvidia0=T4;gpu/dev/nvidia1=T4");
+
+        assertThat(slurmConf(plan)).contains("OverSubscribe=FORCE:2").doesNotContain("DefCpuPerGPU");
+    }
+
+    @Test
     void theAdminsLinesAndUnnamedNodesStayThroughLaterRuns() {
         String first = "Prolog=/srv/prolog\r\n" + slurmConf(plan("", "", "")) + "killwait = 5\nPartitionName=main Nodes=ws1";
 
