@@ -105,36 +105,27 @@ final class RestoreCommand extends HostCommand {
             terminal.printProgress(
                     "Jobs that were queued in the backup won't start by themselves, and job IDs skip ahead.");
         }
-        terminal.print("Restored to " + folder + ". "
-                + (container.isPresent() ? "Now create the container with this volume." : nextStep(context)));
-        terminal.print("Don't run it on the old machine as well. Two machines can't share one node identity.");
-        if (isArchive) {
-            adviseRejoin(context, store, host);
-        }
-        return ExitCode.DONE;
-    }
-
-    /** A backup lacks the certificates and keys that its nodes have got since. */
-    private static void adviseRejoin(CommandContext context, CertificateStore store, HostNames host)
-            throws StoreException {
         Optional<String> issuer = store.enrolment(host).membership().map(Enrolment.CaMembership::issuer);
+        // An archive lacks the certificates and keys that the other nodes have got since.
         List<String> others = issuer.isPresent() ? List.of(issuer.get()) : store.joinedNodes(host).names();
-        if (others.isEmpty()) {
-            return;
-        }
-        Terminal terminal = context.terminal();
-        if (issuer.isEmpty()) {
+        boolean needsRejoin = isArchive && !others.isEmpty();
+        boolean usesSetup = needsRejoin && context.settings().data().isOfService(context.host());
+        String nextStep = container.isPresent() ? "Now create the container with this volume." : nextStep(context);
+        terminal.print("Restored to " + folder + "." + (usesSetup ? "" : " " + nextStep));
+        terminal.print("Don't run it on the old machine as well. Two machines can't share one node identity.");
+        if (needsRejoin && issuer.isEmpty()) {
             terminal.print("If you have evicted a node since this backup, evict it again.");
         }
-        if (!context.settings().data().isOfService(context.host())) {
+        if (usesSetup) {
+            terminal.print("To start it and reconnect all nodes, run this without sudo: " + context.host().command() + " setup "
+                    + Stream.concat(Stream.of(host.name()), others.stream())
+                            .map(ShellWord::of)
+                            .collect(Collectors.joining(" ")));
+        } else if (needsRejoin) {
             terminal.print("A node that has renewed its certificate since this backup has to join again, with an"
                     + " invitation from " + issuer.orElse("this node") + ".");
-            return;
         }
-        terminal.print("To start it and reconnect all nodes, run this without sudo: " + context.host().command() + " setup "
-                + Stream.concat(Stream.of(host.name()), others.stream())
-                        .map(ShellWord::of)
-                        .collect(Collectors.joining(" ")));
+        return ExitCode.DONE;
     }
 
     /** The name of the backup on the host. Where it is mounted, that is unknown. */

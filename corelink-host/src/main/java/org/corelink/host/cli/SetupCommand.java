@@ -1,6 +1,7 @@
 package org.corelink.host.cli;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,14 +10,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.corelink.feature.terminal.SetupState;
+import org.corelink.gossip.Mode;
+import org.corelink.host.certificates.HostNames.Attachment;
 import org.corelink.host.setup.ClusterSetup;
 import org.corelink.host.setup.PackageFile;
 import org.corelink.host.setup.SetupException;
 import org.corelink.host.setup.SetupNodes;
+import org.corelink.host.terminal.LocalClient;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.job.QueueEngine;
 import org.corelink.node.exec.ProgramRunner;
+import org.corelink.shared.JsonObject;
 import org.corelink.shared.text.ShellWord;
+import org.corelink.ui.terminal.LocalReply;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,6 +41,8 @@ final class SetupCommand extends HostCommand {
 
     /** Where setup and the manual's steps leave the installed package. */
     private static final Path INSTALLED = Path.of("/var/cache/corelink.deb");
+
+    private static final Path SERVICE_DATA = Path.of("/var/lib/corelink");
 
     @Parameters(
             paramLabel = "NODE",
@@ -135,7 +144,7 @@ final class SetupCommand extends HostCommand {
                     context.host().application().orElseThrow().resolve("lib"),
                     context.localNames().name(),
                     context.runner());
-            boolean hasWork = setup.printPlan();
+            boolean hasWork = setup.printPlan(clusterAddresses(context));
             if (dryRun) {
                 return ExitCode.DONE;
             }
@@ -155,6 +164,14 @@ final class SetupCommand extends HostCommand {
                             : ""));
             return ExitCode.PREREQUISITE_MISSING;
         }
+    }
+
+    /** Empty unless this machine's service is in an encrypted cluster. */
+    private static List<InetAddress> clusterAddresses(CommandContext context) throws IOException, InterruptedException {
+        LocalReply reply = new LocalClient(context.host().application(), Optional.empty(), Optional.of(SERVICE_DATA), context.terminal())
+                .call(SetupState.COMMAND, List.of());
+        boolean isEncrypted = reply.output().startsWith("{") && SetupState.read(JsonObject.read(reply.output())).mode() != Mode.OPEN;
+        return isEncrypted ? context.host().attachments().stream().map(Attachment::address).toList() : List.of();
     }
 
     private static ExitCode apply(ClusterSetup setup, Terminal terminal) throws InterruptedException {

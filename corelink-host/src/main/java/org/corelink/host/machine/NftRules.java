@@ -159,7 +159,7 @@ record NftRules(String table, String entry, Map<String, List<String>> chains) im
             List<String> values = List.of(value.replaceAll("[{}\" ]", "").split(",", -1));
             return switch (key) {
                 case "ip saddr" -> values.stream().anyMatch(range -> senders.matches(range, isAllowing));
-                case "iif", "iifname" -> values.stream().anyMatch(senders::arriveOn);
+                case "iif", "iifname" -> values.stream().anyMatch(name -> senders.arriveOn(name, isAllowing));
                 case "ct state" -> values.contains("new");
                 case "meta nfproto" -> values.contains("ipv4");
                 case "meta l4proto", "ip protocol" -> values.contains(port.protocol());

@@ -31,10 +31,10 @@ public record Senders(String device, AddressRange network, AddressRange addresse
         return coversAll || (isAllowing && addresses.contains(range.first()));
     }
 
-    /** For an interface's name, or its start followed by {@code *} or {@code +}. */
-    boolean arriveOn(String name) {
+    /** For an interface's name, or its start followed by {@code *} or {@code +}. In doubt, a rule lets them in. */
+    boolean arriveOn(String name, boolean isAllowing) {
         if (device.isEmpty()) {
-            return !name.equals("lo");
+            return isAllowing && !name.equals("lo");
         }
         boolean isPrefix = name.endsWith("*") || name.endsWith("+");
         return isPrefix ? device.startsWith(name.substring(0, name.length() - 1)) : device.equals(name);

@@ -16,8 +16,8 @@ record UfwRules(List<Rule> rules, boolean isOpenByDefault) implements Firewall {
             Pattern.compile("^(\\S.*?) (ALLOW|LIMIT|DENY|REJECT)(?: IN)? ++(?!OUT |FWD )(\\S[^#\\n]*+)", Pattern.MULTILINE);
 
     /** An address of this node, ports, an application profile and an interface. Each can be missing. */
-    private static final Pattern TARGET = Pattern.compile("(?:Anywhere|\\d++\\.[\\d./]*\\d)? ?([\\d,:]++)?(?:/(\\w++))?"
-            + "(?: \\(.*\\))?(?: on (\\S++))?");
+    private static final Pattern TARGET = Pattern.compile("(?:Anywhere|(?<address>\\d++\\.[\\d./]*\\d))? ?(?<ports>[\\d,:]++)?(?:/(?<protocol>\\w++))?"
+            + "(?: \\(.*\\))?(?: on (?<device>\\S++))?");
 
     private static final Pattern SOURCE = Pattern.compile("(?:Anywhere|(\\d++\\.[\\d./]*\\d))(?:/(\\w++))?(?: ++\\(log[^)]*+\\))?");
     private static final Pattern IPV6 = Pattern.compile("\\(v6\\)|::|(?:\\p{XDigit}++:){7}");
@@ -51,7 +51,7 @@ record UfwRules(List<Rule> rules, boolean isOpenByDefault) implements Firewall {
             boolean allows = rule.action.equals("ALLOW") || (rule.action.equals("LIMIT") && isRare);
             Matcher target = TARGET.matcher(rule.target);
             Matcher source = SOURCE.matcher(rule.source);
-            if (target.matches() && !isFor(target, port, senders)) {
+            if (target.matches() && !isFor(target, port, senders, allows)) {
                 continue;
             }
             if (!target.matches() || !source.matches()) {
@@ -63,10 +63,16 @@ record UfwRules(List<Rule> rules, boolean isOpenByDefault) implements Firewall {
         return isOpenByDefault ? Access.OPEN : otherwise;
     }
 
-    private static boolean isFor(Matcher target, Port port, Senders senders) {
-        return (target.group(1) == null || port.isIn(target.group(1)))
-                && (target.group(2) == null || target.group(2).equals(port.protocol()))
-                && (target.group(3) == null || senders.arriveOn(target.group(3)));
+    private static boolean isFor(Matcher target, Port port, Senders senders, boolean allows) {
+        String address = target.group("address");
+        boolean isMulticast = address != null && address.matches("2(?:2[4-9]|3[0-9])\\..*+");
+        // A refusal can be for another address than the one that the cluster uses.
+        if (address != null && (!allows || (isMulticast && port.use() != Use.TRAFFIC))) {
+            return false;
+        }
+        return (target.group("ports") == null || port.isIn(target.group("ports")))
+                && (target.group("protocol") == null || target.group("protocol").equals(port.protocol()))
+                && (target.group("device") == null || senders.arriveOn(target.group("device"), allows));
     }
 
     private static boolean isFrom(Matcher source, Port port, Senders senders, boolean allows) {

@@ -2,6 +2,7 @@ package org.corelink.host.setup;
 
 import static org.corelink.shared.text.Plural.counted;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.corelink.feature.terminal.SetupState;
 import org.corelink.gossip.Mode;
+import org.corelink.host.machine.ClusterPorts;
 import org.corelink.host.setup.Membership.Standing;
 import org.corelink.host.setup.NodeShell.Reply;
 import org.corelink.host.setup.SetupPlan.Action;
@@ -56,11 +58,19 @@ public final class ClusterSetup {
         return new SetupPlan(facts, packages, options.command, options.replacesCa);
     }
 
-    /** Checks all nodes and prints the plan, without changing anything. Returns whether there's something to do. */
-    public boolean printPlan() throws SetupException, InterruptedException {
+    /**
+     * Checks all nodes and prints the plan, without changing anything. Returns whether there's something to do.
+     *
+     * @param clusterAddresses this machine's, if it is in an encrypted cluster. A new node's firewall would hide that cluster
+     */
+    public boolean printPlan(List<InetAddress> clusterAddresses) throws SetupException, InterruptedException {
         survey();
         if (plan.membership().isNewCluster() && !options.allowsSecondCluster) {
             NodeFacts first = plan.nodes().getFirst();
+            refuseSecondCluster(clusterAddresses.stream()
+                    .filter(address -> FirewallPlan.networks(first).stream().anyMatch(lan -> lan.network().contains(address)))
+                    .map(InetAddress::getHostAddress)
+                    .toList());
             nodes.progress(nodes.shell(first), "Looking for an existing cluster...");
             refuseSecondCluster(nodes.shell(first)
                     .require(
@@ -68,6 +78,9 @@ public final class ClusterSetup {
                             "listen",
                             first.get("gossip-port"))
                     .lines());
+            if (plan.firewalls().blocks(first, ClusterPorts.Use.TRAFFIC)) {
+                nodes.progress(nodes.shell(first), "Its firewall would hide one. If your lab has a cluster, name its CA node too.");
+            }
         }
         SlurmSetup.Preview slurm = new SlurmSetup(nodes, terminal, options).preview(plan.nodes());
         int width = plan.nodes().stream()
@@ -173,6 +186,7 @@ public final class ClusterSetup {
         ClusterCheck check = new ClusterCheck(nodes, plan, terminal);
         Optional<List<SetupState>> states = check.finishEncryption();
         if (states.isEmpty()) {
+            options.queue.ifPresent(_ -> terminal.printError("The queue wasn't changed. After that, run this command again."));
             return false;
         }
         // Without encryption, each node with these settings would send every alert.

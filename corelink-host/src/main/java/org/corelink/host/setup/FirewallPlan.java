@@ -48,9 +48,8 @@ record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode, boolean h
         return advice;
     }
 
-    /** The other nodes, or a single node's private networks. */
-    private List<Senders> senders(NodeFacts node) {
-        List<Senders> networks = NETWORK.matcher(node.get("networks"))
+    static List<Senders> networks(NodeFacts node) {
+        return NETWORK.matcher(node.get("networks"))
                 .results()
                 .filter(found -> !GUEST_DEVICE.matcher(found.group(1)).lookingAt())
                 .map(found -> {
@@ -58,6 +57,11 @@ record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode, boolean h
                     return Senders.of(found.group(1), AddressRange.around(own.first(), own.prefixBits()));
                 })
                 .toList();
+    }
+
+    /** The other nodes, or a single node's private networks. */
+    private List<Senders> senders(NodeFacts node) {
+        List<Senders> networks = networks(node);
         if (nodes.size() == 1) {
             return networks.stream()
                     .filter(lan -> lan.network().first().isSiteLocalAddress())

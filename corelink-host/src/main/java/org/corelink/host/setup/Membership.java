@@ -35,8 +35,8 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
         OTHER_CA("rejoin (the CA doesn't accept its certificate, which is from another CA or long expired)"),
         NOT_IN_BACKUP("rejoin (the CA has no record of its certificate, as after a restore)"),
         OTHER_KEYS("rejoin (its keys differ from the CA's, as after a missed rotation or a restore)"),
-        EVICTED("rejoin if you confirm it (it was evicted)"),
-        MAYBE_EVICTED("rejoin if you confirm it (it has joined after the CA's backup, or an earlier release has evicted it)");
+        EVICTED("rejoin, which needs its own confirmation (it was evicted)"),
+        MAYBE_EVICTED("rejoin, which needs its own confirmation (it has joined after the CA's backup, or an earlier release has evicted it)");
 
         final String step;
 
@@ -182,7 +182,7 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
     }
 
     private static String ifLost(String command) {
-        return "If the CA is lost, restore its backup. Without one, replace it: " + command + " --new-ca";
+        return "If the CA is lost, restore its backup, as the manual describes under Repair a cluster. Without one, replace it: " + command + " --new-ca";
     }
 
     private Optional<String> replacementProblem(List<NodeFacts> orphans, String command) {

@@ -129,15 +129,21 @@ final class NodeShell implements AutoCloseable {
             if (answer.isEmpty()) {
                 shell.stop();
                 throw failure(
-                        "Can't log in. "
-                                + (passwords.canAsk() ? "" : "Without a terminal, SSH needs a key and a known host. ")
-                                + (reply.quote().contains("Connection refused") ? "If a firewall limits SSH, wait 30 seconds. " : "")
-                                + "Check that this works: " + commandLine("true"),
-                        reply);
+                        "Can't log in. " + likelyCause(reply, passwords) + "Check that this works: " + commandLine("true"), reply);
             }
             send(answer.get() + "\n");
         }
         send("\0" + script + "\0");
+    }
+
+    private static String likelyCause(Reply reply, Passwords passwords) {
+        if (reply.quote().contains("Could not resolve")) {
+            return "That name is unknown. ";
+        }
+        if (reply.quote().contains("Connection refused")) {
+            return "If a firewall limits SSH, wait 30 seconds. ";
+        }
+        return passwords.canAsk() ? "" : "Without a terminal, SSH needs a key and a known host. ";
     }
 
     void becomeRoot(Passwords passwords) throws SetupException, InterruptedException {

@@ -51,6 +51,11 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
         return version.replaceFirst("^(?:[0-9]++:)?([0-9]++\\.[0-9]++).*+", "$1");
     }
 
+    /** It rises with each new controller. */
+    static long firstJobId(NodeFacts node) {
+        return read(node, SLURM).value("FirstJobId").filter(id -> id.matches("[0-9]{1,8}")).map(Long::valueOf).orElse(1L);
+    }
+
     static int gpuCount(NodeFacts node) {
         return node.keysAfter(GPU).size();
     }
@@ -80,7 +85,7 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
 
     private List<String> settings(SlurmFile former) {
         List<String> nodeLines = nodeLines(former, node -> List.of(nodeLine(node)));
-        long firstId = former.value("FirstJobId").filter(id -> id.matches("[0-9]{1,8}")).map(Long::valueOf).orElse(1L);
+        long firstId = firstJobId(source);
         List<String> lines = new ArrayList<>(List.of(
                 "ClusterName=lab",
                 "SlurmctldHost=" + name(controller),

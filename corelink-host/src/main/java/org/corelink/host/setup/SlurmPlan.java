@@ -3,6 +3,7 @@ package org.corelink.host.setup;
 import static org.corelink.host.setup.SlurmConfig.name;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +36,25 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         return nodes.stream().filter(node -> name(node).equals(name)).findFirst();
     }
 
+    /** A former controller that has come back still names itself. */
+    private Optional<String> presentController() {
+        return nodes.stream()
+                .filter(node -> controllerName(node).isPresent())
+                .max(Comparator.comparingLong(SlurmConfig::firstJobId))
+                .flatMap(SlurmPlan::controllerName);
+    }
+
     /** It stays where it is. If that node wasn't named, the first one takes over. */
     NodeFacts controller() {
-        return nodes.stream()
-                .flatMap(node -> controllerName(node).flatMap(this::named).stream())
-                .findFirst()
-                .orElse(nodes.getFirst());
+        return presentController().flatMap(this::named).orElse(nodes.getFirst());
+    }
+
+    /** A controller that is only switched off still has its queue, so the admin has to ask for a move. */
+    Optional<String> unaskedMove() {
+        return presentController()
+                .filter(name -> named(name).isEmpty())
+                .map(name -> "Slurm's controller is on " + name + ". Name that node too. If it is lost, move the controller to "
+                        + controller().target() + ": " + command + " --queue slurm");
     }
 
     /** The node with the admin's lines and munge's key. That is the controller, unless it has been replaced. */

@@ -69,13 +69,19 @@ final class SlurmSetup {
                     leaving(plan).stream().collect(Collectors.toMap(NodeFacts::target, _ -> "return to the built-in queue, and stop Slurm")),
                     List.of());
         }
-        List<String> problems = plan.problems(nodes::commandLine);
+        List<String> problems = problems(plan);
         if (options.queue().isPresent()) {
             SetupException.requireNone(problems);
         }
         return problems.isEmpty()
                 ? new Preview(plan.steps(), plan.steps().isEmpty() ? List.of() : plan.notes())
                 : new Preview(Map.of(), List.of(skipped(problems)));
+    }
+
+    private List<String> problems(SlurmPlan plan) {
+        boolean mayMove = options.queue().isPresent() || options.replacesCa();
+        Optional<String> move = mayMove ? Optional.empty() : plan.unaskedMove();
+        return move.map(List::of).orElseGet(() -> plan.problems(nodes::commandLine));
     }
 
     private static String skipped(List<String> problems) {
@@ -93,7 +99,7 @@ final class SlurmSetup {
             goBack(plan);
             return true;
         }
-        List<String> problems = plan.problems(nodes::commandLine);
+        List<String> problems = problems(plan);
         if (options.queue().isEmpty() && !problems.isEmpty()) {
             terminal.printProgress(skipped(problems));
             return false;

@@ -78,6 +78,8 @@ class FirewallTest {
         10.0.0.5                   ALLOW       Anywhere;                                                            | OPEN
         Anywhere                   ALLOW OUT   Anywhere;443/tcp ALLOW OUT Anywhere                                  | CLOSED
         Anywhere on eth1           ALLOW FWD   Anywhere on eth0;                                                    | CLOSED
+        224.0.0.1                  DENY IN     Anywhere;Anywhere           ALLOW       10.0.0.0/8                   | OPEN
+        224.0.0.0/4                ALLOW IN    Anywhere;                                                            | CLOSED
         Nginx Full                 ALLOW       Anywhere;                                                            | UNKNOWN
         Nginx Full                 ALLOW       Anywhere;Anywhere           ALLOW       10.0.0.0/8                   | OPEN
         Nginx Full                 DENY        Anywhere;                                                            | CLOSED

@@ -193,6 +193,7 @@ public class SetupRepairIT {
         updateNames();
         ws2.runAs("admin", "ssh-keygen -R ws1");
 
+        assertThat(expect(3, type(ws2, "corelink setup ws1"))).contains("already has an encrypted cluster");
         String setup = after("Without one, replace it:", expect(3, type(ws2, ALL)));
         pasteFirewallAdvice(expect(3, type(ws2, setup)), 1);
         ws1.run("nft flush ruleset; systemctl restart nftables; nft list ruleset | grep 'policy drop'");

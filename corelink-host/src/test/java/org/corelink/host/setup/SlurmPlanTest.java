@@ -106,4 +106,14 @@ class SlurmPlanTest {
         assertThat(slurmConf(plan)).contains("SlurmctldHost=ws1", "FirstJobId=1000001", "KillWait=5");
         assertThat(plan.problems((_, command) -> command)).singleElement().asString().contains("slurm/7");
     }
+
+    @Test
+    void theControllerOnlyMovesOnRequestAndNeverBack() {
+        String lab = slurmConf(plan("", ""));
+        String moved = lab.replace("SlurmctldHost=ws1", "SlurmctldHost=ws2").replace("FirstJobId=1", "FirstJobId=1000001");
+
+        assertThat(plan(withConfig(lab), "").unaskedMove()).isEmpty();
+        assertThat(plan(withConfig(lab.replace("Host=ws1", "Host=ws7"))).unaskedMove()).get().asString().endsWith("--queue slurm");
+        assertThat(plan(withConfig(lab), withConfig(moved)).controller().target()).isEqualTo("ws2");
+    }
 }
