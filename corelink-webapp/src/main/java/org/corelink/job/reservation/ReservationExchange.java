@@ -34,6 +34,9 @@ public final class ReservationExchange {
     /** For how long a question waits for its reply. */
     public static final Duration PATIENCE = Duration.ofSeconds(10);
 
+    /** A question about a later reservation is in a section. On a busy node, sections take several heartbeats, as a supplement. */
+    private static final Duration SECTION_TIMEOUT = Duration.ofSeconds(25);
+
     /** Longer than a question is published, also if heartbeats are late. */
     private static final Duration REPLY_KEPT = Duration.ofSeconds(30);
 
@@ -70,9 +73,9 @@ public final class ReservationExchange {
         this.publish = publish;
     }
 
-    /** Asks another node. Blocks until it answers; empty if it has not answered within {@link #PATIENCE}. */
+    /** Asks another node. Blocks until it answers; empty if it has not answered in time. */
     public Optional<ReservationAnswer> ask(NodeId node, Booking booking) throws InterruptedException {
-        long deadline = System.nanoTime() + PATIENCE.toNanos();
+        long deadline = System.nanoTime() + (booking.start() == null ? PATIENCE : SECTION_TIMEOUT).toNanos();
         if (!turn.tryLock(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
             return Optional.empty();
         }
