@@ -111,8 +111,10 @@ public record MissingNodes(List<String> causes) {
                         + ". Check the netmask on both nodes. To connect subnets, turn on encryption and use --peer.";
             case NOT_SPOKEN -> notSpoken(address, sealed, gossip.mode());
             case UNKNOWN_EPOCH, FORGED ->
-                address + " is using a different cluster key. Likely cause: a missed key rotation, or a CA that was restored from a"
-                        + " backup. Run corelink regen-cert on that node, which says what to do if it fails.";
+                address
+                        + " is using a different cluster key. Likely cause: a missed key rotation, or a CA that was"
+                        + " restored from a backup. Run corelink regen-cert on that node, which says what to do if it"
+                        + " fails.";
             case TOO_MANY_MEMBERS -> address + " can't join because the cluster has reached the limit of 254 nodes.";
             default ->
                 address

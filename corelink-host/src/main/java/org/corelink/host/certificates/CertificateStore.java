@@ -189,7 +189,8 @@ public final class CertificateStore {
             caFolder.renewIfDue(authority, now);
             KeyedCertificate ca = caFolder.load(now);
             String name = URLDecoder.decode(hosts.claim(host), StandardCharsets.UTF_8);
-            CertificateNames names = CertificateNames.of(host, caFolder.constraints(ca)).withCommonName(name);
+            CertificateNames names =
+                    CertificateNames.of(host, caFolder.constraints(ca)).withCommonName(name);
             node.leaveCa();
             node.save(authority.issue(ca, names, now, node.nextLifetime()), now);
             return backup;

@@ -28,8 +28,8 @@ public final class CertificateValidation {
 
     /** The next step for a node that must join again. */
     static final String JOIN_AGAIN =
-            " To rejoin, run 'corelink setup' with the names of the CA node and the rejected node. Without the service, run"
-                    + " 'corelink invite' on the CA node, and paste its join command.";
+            " To rejoin, run 'corelink setup' with the names of the CA node and the rejected node. Without the"
+                    + " service, run 'corelink invite' on the CA node, and paste its join command.";
 
     /** The next step if the CA node doesn't come back. */
     public static final String IF_CA_IS_LOST = " If the CA is lost, restore its backup, or run 'corelink setup"

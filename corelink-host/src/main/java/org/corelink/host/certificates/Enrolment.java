@@ -276,7 +276,10 @@ public final class Enrolment {
     public void requireOwnCa() throws StoreException {
         Optional<String> issuer = node.issuer();
         if (issuer.isPresent()) {
-            throw new StoreException("Only the CA node can do this. Run the command on " + issuer.get() + "." + CertificateValidation.IF_CA_IS_LOST, null);
+            throw new StoreException(
+                    "Only the CA node can do this. Run the command on " + issuer.get() + "."
+                            + CertificateValidation.IF_CA_IS_LOST,
+                    null);
         }
     }
 

@@ -222,7 +222,10 @@ public final class GroupKeyStore {
 
     /** Like {@link #replaceCluster}, with the keys of a new cluster. The mode stays. */
     Path startOver(Instant now) throws StoreException {
-        return replaceCluster(Keyring.of(random.nextLong(), newKey(FIRST_EPOCH, random)), require().mode(), now);
+        return replaceCluster(
+                Keyring.of(random.nextLong(), newKey(FIRST_EPOCH, random)),
+                require().mode(),
+                now);
     }
 
     private Sealing writeJoined(Keyring keyring, Mode received) throws StoreException, IOException {

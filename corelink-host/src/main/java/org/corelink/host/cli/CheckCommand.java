@@ -199,7 +199,8 @@ final class CheckCommand extends HostCommand {
     private ClusterPorts ports(CommandContext context) {
         boolean hasJoined;
         try {
-            hasJoined = context.store().enrolment(context.localNames()).membership().isPresent();
+            hasJoined =
+                    context.store().enrolment(context.localNames()).membership().isPresent();
         } catch (IOException | StoreException _) {
             // The findings about other nodes report it. Until then, all ports count.
             hasJoined = false;

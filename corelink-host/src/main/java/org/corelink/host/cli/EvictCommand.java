@@ -37,8 +37,8 @@ final class EvictCommand extends HostCommand {
         terminal.print("Evicted " + evicted + ". It won't receive the new keys (epoch " + result.epoch()
                 + "). If CoreLink is running on this node, it switches to them within seconds.");
         result.consequences().forEach(terminal::print);
-        terminal.print(
-                evicted + " now counts as offline. To end that alert, run this without sudo in a minute: corelink remove "
-                        + ShellWord.of(evicted));
+        terminal.print(evicted
+                + " now counts as offline. To end that alert, run this without sudo in a minute: corelink remove "
+                + ShellWord.of(evicted));
     }
 }

@@ -18,7 +18,9 @@ final class Habits {
     /** An operand that isn't a job's ID never leads to {@code kill}. */
     static Optional<String> ofCommand(String word, List<String> operands) {
         boolean isForNode = word.matches("rm|del|delete")
-                && operands.stream().anyMatch(operand -> !operand.startsWith("-") && !JOB_ID.matcher(operand).matches());
+                && operands.stream()
+                        .anyMatch(operand -> !operand.startsWith("-")
+                                && !JOB_ID.matcher(operand).matches());
         return isForNode ? Optional.of(RETIRE) : ofCommand(word);
     }
 

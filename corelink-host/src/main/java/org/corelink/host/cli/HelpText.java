@@ -17,8 +17,9 @@ final class HelpText {
     static final int WIDTH = 80;
     static final String TAGLINE = "CoreLink shows the GPUs in your cluster, who's using them, and what's wrong.";
     static final String FLAG_FORMS =
-            "Every command but wait, kill, rerun, role, remove and setup also works as a flag, such as --serve or --nodes. The"
-                    + " encrypt command is also called seal. Docker's commands also work without the word container.";
+            "Every command but wait, kill, rerun, role, remove and setup also works as a flag, such as --serve or"
+                    + " --nodes. The encrypt command is also called seal. Docker's commands also work without the word"
+                    + " container.";
 
     private static final int VERB_WIDTH = 16;
     private static final int OPTION_WIDTH = 24;

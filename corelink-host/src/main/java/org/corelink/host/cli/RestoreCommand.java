@@ -107,7 +107,9 @@ final class RestoreCommand extends HostCommand {
         }
         Optional<String> issuer = store.enrolment(host).membership().map(Enrolment.CaMembership::issuer);
         // An archive lacks the certificates and keys that the other nodes have got since.
-        List<String> others = issuer.isPresent() ? List.of(issuer.get()) : store.joinedNodes(host).names();
+        List<String> others = issuer.isPresent()
+                ? List.of(issuer.get())
+                : store.joinedNodes(host).names();
         boolean needsRejoin = isArchive && !others.isEmpty();
         boolean usesSetup = needsRejoin && context.settings().data().isOfService(context.host());
         String nextStep = container.isPresent() ? "Now create the container with this volume." : nextStep(context);
@@ -117,7 +119,8 @@ final class RestoreCommand extends HostCommand {
             terminal.print("If you have evicted a node since this backup, evict it again.");
         }
         if (usesSetup) {
-            terminal.print("To start it and reconnect all nodes, run this without sudo: " + context.host().command() + " setup "
+            terminal.print("To start it and reconnect all nodes, run this without sudo: "
+                    + context.host().command() + " setup "
                     + Stream.concat(Stream.of(host.name()), others.stream())
                             .map(ShellWord::of)
                             .collect(Collectors.joining(" ")));

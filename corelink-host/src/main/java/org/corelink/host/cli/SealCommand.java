@@ -51,8 +51,9 @@ final class SealCommand extends HostCommand {
 
     @Option(
             names = "--new-ca",
-            description = "Replace a lost CA with one on this node, and back up the old keys. The other nodes then join with"
-                    + " --merge. For the service, 'corelink setup --new-ca' does all of it.")
+            description =
+                    "Replace a lost CA with one on this node, and back up the old keys. The other nodes then join with"
+                            + " --merge. For the service, 'corelink setup --new-ca' does all of it.")
     private boolean newCa;
 
     @Override
@@ -98,14 +99,16 @@ final class SealCommand extends HostCommand {
         return ExitCode.DONE;
     }
 
-    private static ExitCode replaceCa(CommandContext context, CertificateStore store) throws IOException, StoreException {
+    private static ExitCode replaceCa(CommandContext context, CertificateStore store)
+            throws IOException, StoreException {
         Terminal terminal = context.terminal();
         if (terminal.isInteractive()
                 && !terminal.confirm("This node won't see the others until they have joined again. Replace the CA?")) {
             terminal.printError("Nothing was changed.");
             return ExitCode.FAILED;
         }
-        terminal.print("This node is now the CA node. The former keys are in " + store.replaceCa(context.names()) + ".");
+        terminal.print(
+                "This node is now the CA node. The former keys are in " + store.replaceCa(context.names()) + ".");
         terminal.print("Next, run 'corelink invite' here, and paste its command with --merge on each other node."
                 + " Browsers need the new CA certificate: corelink get-ca");
         return ExitCode.DONE;

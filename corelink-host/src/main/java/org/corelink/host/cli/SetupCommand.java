@@ -35,7 +35,13 @@ import picocli.CommandLine.Parameters;
                 "Uses your own SSH and sudo on Debian or Ubuntu. It checks all nodes, prints its plan and asks before"
                         + " it changes anything. Run it again to add, upgrade or repair nodes, or to continue after an"
                         + " interruption. Running and queued jobs go on.",
-        footer = {"corelink setup ws1 ws2 ws3", "corelink setup --dry-run ws1 root@10.0.0.7", "corelink setup --new-ca ws1 ws2 ws3", "corelink setup --queue slurm ws1 ws2 ws3", "corelink setup"})
+        footer = {
+            "corelink setup ws1 ws2 ws3",
+            "corelink setup --dry-run ws1 root@10.0.0.7",
+            "corelink setup --new-ca ws1 ws2 ws3",
+            "corelink setup --queue slurm ws1 ws2 ws3",
+            "corelink setup"
+        })
 final class SetupCommand extends HostCommand {
     private static final int MAX_NODES = 254;
 
@@ -91,7 +97,9 @@ final class SetupCommand extends HostCommand {
             description = "slurm installs and configures Slurm, as one queue for all nodes. builtin goes back.")
     private @Nullable String queue;
 
-    @Option(names = "--no-cgroups", description = "With --queue slurm, don't confine jobs, where Slurm can't use cgroups.")
+    @Option(
+            names = "--no-cgroups",
+            description = "With --queue slurm, don't confine jobs, where Slurm can't use cgroups.")
     private boolean withoutCgroups;
 
     /** The server's setting of the same name doesn't apply here. */
@@ -138,7 +146,8 @@ final class SetupCommand extends HostCommand {
             return ExitCode.PREREQUISITE_MISSING;
         }
         try (SetupNodes nodes = new SetupNodes(terminal, targets)) {
-            ClusterSetup.Options options = new ClusterSetup.Options(commandLine(context, nodes), newCluster, newCa, readmitted, engine(), withoutCgroups);
+            ClusterSetup.Options options = new ClusterSetup.Options(
+                    commandLine(context, nodes), newCluster, newCa, readmitted, engine(), withoutCgroups);
             ClusterSetup setup = new ClusterSetup(nodes, terminal, readPackages(context.runner()), options);
             nodes.connect(
                     context.host().application().orElseThrow().resolve("lib"),
@@ -168,10 +177,14 @@ final class SetupCommand extends HostCommand {
 
     /** Empty unless this machine's service is in an encrypted cluster. */
     private static List<InetAddress> clusterAddresses(CommandContext context) throws IOException, InterruptedException {
-        LocalReply reply = new LocalClient(context.host().application(), Optional.empty(), Optional.of(SERVICE_DATA), context.terminal())
+        LocalReply reply = new LocalClient(
+                        context.host().application(), Optional.empty(), Optional.of(SERVICE_DATA), context.terminal())
                 .call(SetupState.COMMAND, List.of());
-        boolean isEncrypted = reply.output().startsWith("{") && SetupState.read(JsonObject.read(reply.output())).mode() != Mode.OPEN;
-        return isEncrypted ? context.host().attachments().stream().map(Attachment::address).toList() : List.of();
+        boolean isEncrypted = reply.output().startsWith("{")
+                && SetupState.read(JsonObject.read(reply.output())).mode() != Mode.OPEN;
+        return isEncrypted
+                ? context.host().attachments().stream().map(Attachment::address).toList()
+                : List.of();
     }
 
     private static ExitCode apply(ClusterSetup setup, Terminal terminal) throws InterruptedException {
@@ -195,7 +208,8 @@ final class SetupCommand extends HostCommand {
                 + (yes && !context.terminal().isInteractive() ? " --yes" : "")
                 + (dryRun ? " --dry-run" : "")
                 + (newCa ? " --new-ca" : "")
-                + engine().map(engine -> " --queue " + engine.name().toLowerCase(Locale.ROOT)).orElse("")
+                + engine().map(engine -> " --queue " + engine.name().toLowerCase(Locale.ROOT))
+                        .orElse("")
                 + (withoutCgroups ? " --no-cgroups" : "")
                 + packages.stream()
                         .map(file -> " --package " + ShellWord.of(file))

@@ -32,7 +32,8 @@ public final class JoinException extends Exception {
     static JoinException noCaAt(Endpoint address, String issuer, Throwable cause) {
         return new JoinException(
                 "The CA node " + issuer + " isn't responding at " + address + " (" + ErrorText.of(cause)
-                        + "). This node keeps its current certificate and keys. Check that CoreLink is running on " + issuer
+                        + "). This node keeps its current certificate and keys. Check that CoreLink is running on "
+                        + issuer
                         + " (with a container, 'corelink agent'), and that the port is open. If its address or"
                         + " --ca-port has changed, run 'corelink regen-cert --ca-server HOST:PORT'."
                         + CertificateValidation.IF_CA_IS_LOST,

@@ -51,7 +51,10 @@ record NftRules(String table, String entry, Map<String, List<String>> chains) im
         String table = "";
         String chain = "";
         // A long set continues on the next line.
-        for (String line : ruleset.replaceAll(",\\h*+\\n\\s*+", ", ").lines().map(String::strip).toList()) {
+        for (String line : ruleset.replaceAll(",\\h*+\\n\\s*+", ", ")
+                .lines()
+                .map(String::strip)
+                .toList()) {
             Matcher newTable = TABLE.matcher(line);
             Matcher newChain = CHAIN.matcher(line);
             if (newTable.matches()) {
@@ -180,8 +183,9 @@ record NftRules(String table, String entry, Map<String, List<String>> chains) im
                         .formatted(entry, senders.network(), protocol, list)));
             } else if (table.equals(FIREWALLD)) {
                 Stream.of(list.split(",", -1))
-                        .map(port -> "--add-rich-rule=rule family=ipv4 source address=%s port port=%s protocol=%s accept"
-                                .formatted(senders.network(), port, protocol))
+                        .map(port ->
+                                "--add-rich-rule=rule family=ipv4 source address=%s port port=%s protocol=%s accept"
+                                        .formatted(senders.network(), port, protocol))
                         .forEach(rule -> commands.add(List.of("firewall-cmd", rule)));
             } else {
                 script.append("; insert rule %s %s ip saddr %s %s dport { %s } accept"

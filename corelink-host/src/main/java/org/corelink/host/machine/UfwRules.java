@@ -12,14 +12,16 @@ import org.corelink.node.usage.ServedModel.Access;
 /** The output of {@code ufw status verbose}. The first rule that applies decides. */
 record UfwRules(List<Rule> rules, boolean isOpenByDefault) implements Firewall {
     /** A single space follows a long target. */
-    private static final Pattern RULE =
-            Pattern.compile("^(\\S.*?) (ALLOW|LIMIT|DENY|REJECT)(?: IN)? ++(?!OUT |FWD )(\\S[^#\\n]*+)", Pattern.MULTILINE);
+    private static final Pattern RULE = Pattern.compile(
+            "^(\\S.*?) (ALLOW|LIMIT|DENY|REJECT)(?: IN)? ++(?!OUT |FWD )(\\S[^#\\n]*+)", Pattern.MULTILINE);
 
     /** An address of this node, ports, an application profile and an interface. Each can be missing. */
-    private static final Pattern TARGET = Pattern.compile("(?:Anywhere|(?<address>\\d++\\.[\\d./]*\\d))? ?(?<ports>[\\d,:]++)?(?:/(?<protocol>\\w++))?"
-            + "(?: \\(.*\\))?(?: on (?<device>\\S++))?");
+    private static final Pattern TARGET = Pattern.compile(
+            "(?:Anywhere|(?<address>\\d++\\.[\\d./]*\\d))? ?(?<ports>[\\d,:]++)?(?:/(?<protocol>\\w++))?"
+                    + "(?: \\(.*\\))?(?: on (?<device>\\S++))?");
 
-    private static final Pattern SOURCE = Pattern.compile("(?:Anywhere|(\\d++\\.[\\d./]*\\d))(?:/(\\w++))?(?: ++\\(log[^)]*+\\))?");
+    private static final Pattern SOURCE =
+            Pattern.compile("(?:Anywhere|(\\d++\\.[\\d./]*\\d))(?:/(\\w++))?(?: ++\\(log[^)]*+\\))?");
     private static final Pattern IPV6 = Pattern.compile("\\(v6\\)|::|(?:\\p{XDigit}++:){7}");
 
     record Rule(String target, String action, String source) {}
@@ -32,7 +34,8 @@ record UfwRules(List<Rule> rules, boolean isOpenByDefault) implements Firewall {
         List<Rule> rules = RULE.matcher(status)
                 .results()
                 .filter(rule -> !IPV6.matcher(rule.group()).find())
-                .map(rule -> new Rule(rule.group(1).strip(), rule.group(2), rule.group(3).strip()))
+                .map(rule -> new Rule(
+                        rule.group(1).strip(), rule.group(2), rule.group(3).strip()))
                 .toList();
         return Optional.of(new UfwRules(rules, status.contains("Default: allow (incoming)")));
     }

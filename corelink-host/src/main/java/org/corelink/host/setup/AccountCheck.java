@@ -15,13 +15,17 @@ record AccountCheck(List<NodeFacts> nodes) {
         boolean hasNetworkMount = nodes.stream().anyMatch(node -> node.has("network-mount"));
         return differing().stream()
                 .filter(user -> hasNetworkMount || hasForeignHome(user))
-                .map(user -> describe(user) + ", so a shared directory is another user's on some nodes. " + remedy(user, onNode))
+                .map(user -> describe(user) + ", so a shared directory is another user's on some nodes. "
+                        + remedy(user, onNode))
                 .toList();
     }
 
     List<String> differing() {
-        return users()
-                .filter(user -> nodesOf(user).map(node -> node.get(UID + user)).distinct().count() > 1)
+        return users().filter(user -> nodesOf(user)
+                                .map(node -> node.get(UID + user))
+                                .distinct()
+                                .count()
+                        > 1)
                 .toList();
     }
 
@@ -39,12 +43,15 @@ record AccountCheck(List<NodeFacts> nodes) {
 
     private boolean hasForeignHome(String user) {
         return nodesOf(user)
-                .anyMatch(node -> node.has("home-owner/" + user) && !node.get("home-owner/" + user).equals(node.get(UID + user)));
+                .anyMatch(node -> node.has("home-owner/" + user)
+                        && !node.get("home-owner/" + user).equals(node.get(UID + user)));
     }
 
     String describe(String user) {
         return user + " has different UIDs ("
-                + nodesOf(user).map(node -> node.get(UID + user) + " on " + node.target()).collect(Collectors.joining(", "))
+                + nodesOf(user)
+                        .map(node -> node.get(UID + user) + " on " + node.target())
+                        .collect(Collectors.joining(", "))
                 + ")";
     }
 
@@ -55,15 +62,18 @@ record AccountCheck(List<NodeFacts> nodes) {
                 .findFirst()
                 .orElse(nodesOf(user).findFirst().orElseThrow())
                 .get(UID + user);
-        List<NodeFacts> others = nodesOf(user).filter(node -> !node.get(UID + user).equals(uid)).toList();
+        List<NodeFacts> others =
+                nodesOf(user).filter(node -> !node.get(UID + user).equals(uid)).toList();
         boolean isTaken = others.stream()
-                .anyMatch(node -> node.keysAfter(UID).stream().anyMatch(other -> node.get(UID + other).equals(uid)));
+                .anyMatch(node -> node.keysAfter(UID).stream()
+                        .anyMatch(other -> node.get(UID + other).equals(uid)));
         if (isTaken) {
             return "Choose a UID that is free on all nodes, and set it on each with usermod --uid.";
         }
         return "While " + user + " is logged out, run: "
                 + others.stream()
-                        .map(node -> onNode.apply(node, "sudo usermod --uid " + ShellWord.of(uid) + " " + ShellWord.of(user)))
+                        .map(node -> onNode.apply(
+                                node, "sudo usermod --uid " + ShellWord.of(uid) + " " + ShellWord.of(user)))
                         .collect(Collectors.joining("; "));
     }
 }

@@ -1,6 +1,5 @@
 package org.corelink.host.setup;
 
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +118,8 @@ record ClusterCheck(SetupNodes nodes, SetupPlan plan, Terminal terminal) {
         }
         List<String> firewalls = plan.firewalls().advice(nodes::commandLine);
         if (plan.nodes().stream().anyMatch(node -> plan.firewalls().blocks(node, ClusterPorts.Use.TRAFFIC))) {
-            SetupException.requireNone(Stream.concat(problems.stream(), firewalls.stream()).toList());
+            SetupException.requireNone(
+                    Stream.concat(problems.stream(), firewalls.stream()).toList());
         }
         problems.addAll(firewalls);
         long port = plan.nodes().getFirst().number("gossip-port").orElseThrow();

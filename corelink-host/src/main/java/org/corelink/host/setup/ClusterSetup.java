@@ -44,7 +44,13 @@ public final class ClusterSetup {
      * @param readmitted evicted nodes that may come back
      * @param queue empty to keep the present one
      */
-    public record Options(String command, boolean allowsSecondCluster, boolean replacesCa, List<String> readmitted, Optional<QueueEngine> queue, boolean withoutCgroups) {}
+    public record Options(
+            String command,
+            boolean allowsSecondCluster,
+            boolean replacesCa,
+            List<String> readmitted,
+            Optional<QueueEngine> queue,
+            boolean withoutCgroups) {}
 
     public ClusterSetup(SetupNodes nodes, Terminal terminal, List<PackageFile> packages, Options options) {
         this.nodes = nodes;
@@ -68,7 +74,8 @@ public final class ClusterSetup {
         if (plan.membership().isNewCluster() && !options.allowsSecondCluster) {
             NodeFacts first = plan.nodes().getFirst();
             refuseSecondCluster(clusterAddresses.stream()
-                    .filter(address -> FirewallPlan.networks(first).stream().anyMatch(lan -> lan.network().contains(address)))
+                    .filter(address -> FirewallPlan.networks(first).stream()
+                            .anyMatch(lan -> lan.network().contains(address)))
                     .map(InetAddress::getHostAddress)
                     .toList());
             nodes.progress(nodes.shell(first), "Looking for an existing cluster...");
@@ -79,7 +86,9 @@ public final class ClusterSetup {
                             first.get("gossip-port"))
                     .lines());
             if (plan.firewalls().blocks(first, ClusterPorts.Use.TRAFFIC)) {
-                nodes.progress(nodes.shell(first), "Its firewall would hide one. If your lab has a cluster, name its CA node too.");
+                nodes.progress(
+                        nodes.shell(first),
+                        "Its firewall would hide one. If your lab has a cluster, name its CA node too.");
             }
         }
         SlurmSetup.Preview slurm = new SlurmSetup(nodes, terminal, options).preview(plan.nodes());
@@ -90,7 +99,10 @@ public final class ClusterSetup {
         for (NodeFacts node : plan.nodes()) {
             terminal.print(nodes.row(
                     node.target(),
-                    hardware(node) + " ".repeat(width - hardware(node).length() + 3) + plan.describe(node, Optional.ofNullable(slurm.steps().get(node.target())))));
+                    hardware(node)
+                            + " ".repeat(width - hardware(node).length() + 3)
+                            + plan.describe(
+                                    node, Optional.ofNullable(slurm.steps().get(node.target())))));
         }
         plan.warnings(nodes::commandLine).forEach(terminal::printProgress);
         slurm.notes().forEach(terminal::printProgress);
@@ -100,13 +112,16 @@ public final class ClusterSetup {
     /** Leaves out each evicted node that the admin doesn't confirm, by its name or in a question of its own. */
     public void confirmEvicted() {
         for (NodeFacts node : plan.nodes()) {
-            boolean isReadmitted = options.readmitted.stream().anyMatch(name -> name.equals(node.target()) || node.isNamed(name));
+            boolean isReadmitted =
+                    options.readmitted.stream().anyMatch(name -> name.equals(node.target()) || node.isNamed(name));
             if (plan.standing(node).needsConfirmation()
                     && !isReadmitted
                     && !terminal.confirm("Give " + node.target() + " the cluster's keys again?")) {
                 nodes.leaveOut(node);
-                keptOut.add(node.target() + " stays out, because it " + (plan.standing(node) == Standing.EVICTED ? "was" : "may have been")
-                        + " evicted. To let it back in, run: " + plan.command() + " --readmit " + ShellWord.of(node.name()));
+                keptOut.add(node.target() + " stays out, because it "
+                        + (plan.standing(node) == Standing.EVICTED ? "was" : "may have been")
+                        + " evicted. To let it back in, run: " + plan.command() + " --readmit "
+                        + ShellWord.of(node.name()));
             }
         }
         plan = planFor(plan.nodes().stream().filter(nodes::has).toList());
@@ -186,13 +201,16 @@ public final class ClusterSetup {
         ClusterCheck check = new ClusterCheck(nodes, plan, terminal);
         Optional<List<SetupState>> states = check.finishEncryption();
         if (states.isEmpty()) {
-            options.queue.ifPresent(_ -> terminal.printError("The queue wasn't changed. After that, run this command again."));
+            options.queue.ifPresent(
+                    _ -> terminal.printError("The queue wasn't changed. After that, run this command again."));
             return false;
         }
         // Without encryption, each node with these settings would send every alert.
         settings.copy(SettingsPlan.ALERTS);
         boolean isInStep = new SlurmSetup(nodes, terminal, options).apply(plan.nodes());
-        boolean usesSlurm = options.queue.map(QueueEngine.SLURM::equals).orElse(plan.nodes().stream().anyMatch(NodeFacts::usesSlurm));
+        boolean usesSlurm = options.queue
+                .map(QueueEngine.SLURM::equals)
+                .orElse(plan.nodes().stream().anyMatch(NodeFacts::usesSlurm));
         new SetupReport(nodes, plan, terminal, usesSlurm).print(states.get());
         return isInStep;
     }
@@ -274,14 +292,19 @@ public final class ClusterSetup {
     }
 
     /** Only one of the CA node's addresses may be on this node's network. */
-    private void join(NodeFacts node, JsonObject invitation, String caPort) throws SetupException, InterruptedException {
+    private void join(NodeFacts node, JsonObject invitation, String caPort)
+            throws SetupException, InterruptedException {
         NodeShell shell = nodes.shell(node);
         nodes.progress(shell, "Joining...");
         List<String> addresses = invitation.list("addresses", String.class);
         for (String address : addresses) {
             Reply reply = shell.call(
-                    "join_cluster", invitation.requiredText("token"), address, "--ca-hash=" + invitation.requiredText("caHash"),
-                    "--ca-server=" + address.replaceFirst("[0-9]++$", "") + caPort, "--merge");
+                    "join_cluster",
+                    invitation.requiredText("token"),
+                    address,
+                    "--ca-hash=" + invitation.requiredText("caHash"),
+                    "--ca-server=" + address.replaceFirst("[0-9]++$", "") + caPort,
+                    "--merge");
             if (reply.hasCode(0)) {
                 return;
             }

@@ -14,13 +14,15 @@ import org.corelink.shared.text.AddressRange;
 /** What each node's firewall keeps from the other nodes and from browsers. Setup only stops for a port that it needs itself. */
 record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode, boolean hasSlurm) {
     private static final Pattern NETWORK = Pattern.compile("(\\S+)=([0-9.]++/[0-9]{1,2})");
-    private static final Pattern GUEST_DEVICE = Pattern.compile("docker|br-\\p{XDigit}{12}|virbr|podman|cni|lx[cd]|flannel");
+    private static final Pattern GUEST_DEVICE =
+            Pattern.compile("docker|br-\\p{XDigit}{12}|virbr|podman|cni|lx[cd]|flannel");
 
     Optional<Obstacle> obstacle(NodeFacts node) {
         List<Firewall> firewalls = Firewall.read(node.get("ufw"), node.get("nft"));
         List<Senders> senders = firewalls.isEmpty() ? List.of() : senders(node);
         List<Obstacle> obstacles = firewalls.stream()
-                .flatMap(firewall -> firewall.obstacle(node.ports(!caNode.equals(Optional.of(node)), hasSlurm), senders).stream())
+                .flatMap(firewall ->
+                        firewall.obstacle(node.ports(!caNode.equals(Optional.of(node)), hasSlurm), senders).stream())
                 .toList();
         return obstacles.isEmpty() ? Optional.empty() : Optional.of(Obstacle.merge(obstacles));
     }
@@ -42,7 +44,8 @@ record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode, boolean h
                     .map(found -> node.target() + ": " + found.text()
                             + (found.commands().isEmpty()
                                     ? " Allow these ports from the LAN in its firewall."
-                                    : " To open CoreLink's ports in this firewall, run:\n  " + onNode.apply(node, found.commandLine())))
+                                    : " To open CoreLink's ports in this firewall, run:\n  "
+                                            + onNode.apply(node, found.commandLine())))
                     .ifPresent(advice::add);
         }
         return advice;

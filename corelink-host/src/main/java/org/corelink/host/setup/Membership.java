@@ -36,7 +36,9 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
         NOT_IN_BACKUP("rejoin (the CA has no record of its certificate, as after a restore)"),
         OTHER_KEYS("rejoin (its keys differ from the CA's, as after a missed rotation or a restore)"),
         EVICTED("rejoin, which needs its own confirmation (it was evicted)"),
-        MAYBE_EVICTED("rejoin, which needs its own confirmation (it has joined after the CA's backup, or an earlier release has evicted it)");
+        MAYBE_EVICTED(
+                "rejoin, which needs its own confirmation (it has joined after the CA's backup, or an earlier release"
+                        + " has evicted it)");
 
         final String step;
 
@@ -112,7 +114,8 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
         if (!hasCa(ca.get()) || !node.get("cluster").equals(ca.get().get("cluster"))) {
             return Standing.ORPHAN;
         }
-        boolean isKnown = node.has("issuer") && node.has("certificate") && ca.get().has("ca-certificate");
+        boolean isKnown =
+                node.has("issuer") && node.has("certificate") && ca.get().has("ca-certificate");
         return isKnown ? standingWith(node, ca.get()) : Standing.MEMBER;
     }
 
@@ -140,7 +143,8 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
 
     private static boolean isValid(X509Certificate certificate, NodeFacts ca) {
         try {
-            var _ = CertificateValidation.checkNode(certificate, ca.certificate("ca-certificate").orElseThrow(), ca.received());
+            var _ = CertificateValidation.checkNode(
+                    certificate, ca.certificate("ca-certificate").orElseThrow(), ca.received());
             return true;
         } catch (RejectedException _) {
             return false;
@@ -167,7 +171,9 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
             return replacementProblem(orphans, command);
         }
         boolean needsNoCa = nodes.stream()
-                .allMatch(node -> node.isMember() && node.has("issuer") && (node.isEncrypted() || node.state().isEmpty()));
+                .allMatch(node -> node.isMember()
+                        && node.has("issuer")
+                        && (node.isEncrypted() || node.state().isEmpty()));
         if (caNode().isPresent() || needsNoCa) {
             return Optional.empty();
         }
@@ -177,12 +183,14 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
                             .orElse("None of these nodes has the cluster's CA. ")
                     + ifLost(command));
         }
-        return Optional.of("Only the cluster's CA node can add nodes and finish encryption. Name it too: " + command + " "
-                + ShellWord.of(issuer.get()) + (isCaMissing() ? "\n" + ifLost(command) : ""));
+        return Optional.of("Only the cluster's CA node can add nodes and finish encryption. Name it too: " + command
+                + " " + ShellWord.of(issuer.get()) + (isCaMissing() ? "\n" + ifLost(command) : ""));
     }
 
     private static String ifLost(String command) {
-        return "If the CA is lost, restore its backup, as the manual describes under Repair a cluster. Without one, replace it: " + command + " --new-ca";
+        return "If the CA is lost, restore its backup, as the manual describes under Repair a cluster. Without one,"
+                + " replace it: "
+                + command + " --new-ca";
     }
 
     private Optional<String> replacementProblem(List<NodeFacts> orphans, String command) {
@@ -192,8 +200,9 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
         }
         Optional<NodeFacts> served = orphans.stream().filter(this::seesItsCa).findFirst();
         if (served.isPresent()) {
-            return Optional.of("The CA node " + served.get().get("issuer") + " is still online, so its CA isn't replaced."
-                    + " Name it too, and leave out --new-ca. If it has just failed, try again in a minute.");
+            return Optional.of(
+                    "The CA node " + served.get().get("issuer") + " is still online, so its CA isn't replaced."
+                            + " Name it too, and leave out --new-ca. If it has just failed, try again in a minute.");
         }
         List<SetupState.Peer> unnamed = orphans.stream()
                 .flatMap(node -> node.peers().stream())
@@ -206,7 +215,9 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
         return Optional.of("A new CA would cut off "
                 + unnamed.stream().map(SetupState.Peer::name).collect(Collectors.joining(", "))
                 + ". Name all online nodes: " + command
-                + unnamed.stream().map(peer -> " " + ShellWord.of(peer.address())).collect(Collectors.joining()));
+                + unnamed.stream()
+                        .map(peer -> " " + ShellWord.of(peer.address()))
+                        .collect(Collectors.joining()));
     }
 
     private boolean isNamed(SetupState.Peer peer) {
@@ -229,18 +240,23 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
     }
 
     private Optional<String> formerCaNode() {
-        return orphans().stream().filter(node -> node.has("issuer")).map(node -> node.get("issuer")).findFirst();
+        return orphans().stream()
+                .filter(node -> node.has("issuer"))
+                .map(node -> node.get("issuer"))
+                .findFirst();
     }
 
     /** Whether browsers need another CA certificate afterward. */
     boolean changesCa() {
-        return replacesCa && (!orphans().isEmpty() || caNode().filter(ca -> ca.has("has-new-ca")).isPresent());
+        return replacesCa
+                && (!orphans().isEmpty()
+                        || caNode().filter(ca -> ca.has("has-new-ca")).isPresent());
     }
 
     List<String> notes(String command) {
         if (caNode().isEmpty() && isCaMissing()) {
-            return List.of("The CA node " + formerCaNode().orElse("") + " isn't responding, so no certificate can be renewed. "
-                    + ifLost(command));
+            return List.of("The CA node " + formerCaNode().orElse("")
+                    + " isn't responding, so no certificate can be renewed. " + ifLost(command));
         }
         if (changesCa()) {
             return List.of("The old keys are kept in each node's data directory, as former-cluster-*. Jobs go on, and"

@@ -89,7 +89,8 @@ record NodeFacts(String target, Map<String, String> values, Optional<SetupState>
     }
 
     ClusterPorts ports(boolean hasJoined, boolean hasSlurm) {
-        return new ClusterPorts(port("port"), port("gossip-port"), port("invite-port"), port("ca-port"), hasJoined, hasSlurm);
+        return new ClusterPorts(
+                port("port"), port("gossip-port"), port("invite-port"), port("ca-port"), hasJoined, hasSlurm);
     }
 
     private int port(String key) {

@@ -129,7 +129,9 @@ final class NodeShell implements AutoCloseable {
             if (answer.isEmpty()) {
                 shell.stop();
                 throw failure(
-                        "Can't log in. " + likelyCause(reply, passwords) + "Check that this works: " + commandLine("true"), reply);
+                        "Can't log in. " + likelyCause(reply, passwords) + "Check that this works: "
+                                + commandLine("true"),
+                        reply);
             }
             send(answer.get() + "\n");
         }

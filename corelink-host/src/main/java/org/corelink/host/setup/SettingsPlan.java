@@ -32,7 +32,9 @@ record SettingsPlan(List<NodeFacts> nodes, Map<String, Standing> standings) {
             newest(ROLES).ifPresent(from -> copies.add(new Copy(ROLES, from)));
         }
         if (!node.has(ALERTS)) {
-            newest(ALERTS).filter(from -> !from.has("local-alerts")).ifPresent(from -> copies.add(new Copy(ALERTS, from)));
+            newest(ALERTS)
+                    .filter(from -> !from.has("local-alerts"))
+                    .ifPresent(from -> copies.add(new Copy(ALERTS, from)));
         }
         return copies;
     }
@@ -43,7 +45,8 @@ record SettingsPlan(List<NodeFacts> nodes, Map<String, Standing> standings) {
 
     private Stream<NodeFacts> members() {
         return nodes.stream()
-                .filter(node -> node.isMember() && !Objects.requireNonNull(standings.get(node.target())).needsConfirmation());
+                .filter(node -> node.isMember()
+                        && !Objects.requireNonNull(standings.get(node.target())).needsConfirmation());
     }
 
     /** In a new cluster, the only alert settings can be those of a node that hasn't joined. */
@@ -60,15 +63,18 @@ record SettingsPlan(List<NodeFacts> nodes, Map<String, Standing> standings) {
         String unalerted = targets(node -> !node.has(ALERTS));
         newest(ALERTS)
                 .filter(from -> from.has("local-alerts") && !unalerted.isEmpty())
-                .ifPresent(from -> notes.add(from.target() + "'s alert settings use a program, file or server on that node,"
-                        + " so they aren't copied to " + unalerted + ". Set up a channel there to be told if "
-                        + from.target() + " fails."));
+                .ifPresent(from ->
+                        notes.add(from.target() + "'s alert settings use a program, file or server on that node,"
+                                + " so they aren't copied to " + unalerted + ". Set up a channel there to be told if "
+                                + from.target() + " fails."));
         String open = targets(this::isNewWithoutRoles);
-        members().filter(node -> node.has("role-groups"))
+        members()
+                .filter(node -> node.has("role-groups"))
                 .findFirst()
                 .filter(_ -> !open.isEmpty() && newest(ROLES).isEmpty())
-                .ifPresent(from -> notes.add(from.target() + " only lets in the groups " + from.get("role-groups").replace(" ", ", ")
-                        + ". Until you create them on " + open + ", every account can sign in there."));
+                .ifPresent(from -> notes.add(from.target() + " only lets in the groups "
+                        + from.get("role-groups").replace(" ", ", ") + ". Until you create them on " + open
+                        + ", every account can sign in there."));
         return notes;
     }
 

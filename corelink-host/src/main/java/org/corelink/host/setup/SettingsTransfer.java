@@ -34,14 +34,21 @@ record SettingsTransfer(SetupNodes nodes, SetupPlan plan) {
                         + " or a password file in its data directory. Check that disk.");
             }
             String content = lines.length == 1 ? "" : lines[1].replace("\n", "");
-            to.require("Can't store the file " + header.group(2) + ".", "add_setting", header.group(2), header.group(1), content);
+            to.require(
+                    "Can't store the file " + header.group(2) + ".",
+                    "add_setting",
+                    header.group(2),
+                    header.group(1),
+                    content);
         }
     }
 
     /** A reinstalled node would start at job 1, although the others still list jobs of that name. */
     void skipUsedJobIds() throws SetupException, InterruptedException {
-        List<NodeFacts> members = plan.nodes().stream().filter(NodeFacts::isMember).toList();
-        for (NodeFacts node : plan.nodes().stream().filter(each -> !each.isMember()).toList()) {
+        List<NodeFacts> members =
+                plan.nodes().stream().filter(NodeFacts::isMember).toList();
+        for (NodeFacts node :
+                plan.nodes().stream().filter(each -> !each.isMember()).toList()) {
             long last = 0;
             for (NodeFacts member : members) {
                 // An earlier release doesn't know the command.
@@ -54,10 +61,13 @@ record SettingsTransfer(SetupNodes nodes, SetupPlan plan) {
             if (last > 0) {
                 NodeShell shell = nodes.shell(node);
                 long skipped = (last / ID_STEP + 1) * ID_STEP;
-                boolean isDone = shell.call("ask", "skip-job-ids", Long.toString(skipped)).hasCode(0);
-                nodes.progress(shell, isDone
-                        ? "Job IDs continue after " + skipped + ", because other nodes still list earlier jobs."
-                        : "Can't skip job IDs, so those up to " + last + " will repeat.");
+                boolean isDone = shell.call("ask", "skip-job-ids", Long.toString(skipped))
+                        .hasCode(0);
+                nodes.progress(
+                        shell,
+                        isDone
+                                ? "Job IDs continue after " + skipped + ", because other nodes still list earlier jobs."
+                                : "Can't skip job IDs, so those up to " + last + " will repeat.");
             }
         }
     }

@@ -133,7 +133,9 @@ final class SetupPlan {
         }
         settings().copiesFor(node).forEach(copy -> steps.add(copy.describe()));
         String own = list(steps);
-        return lastStep.map(step -> steps.isEmpty() ? step : own + ". Then " + step).orElse(own) + (node.has("newer") ? " (it keeps its newer version " + node.get("version") + ")" : "");
+        return lastStep.map(step -> steps.isEmpty() ? step : own + ". Then " + step)
+                        .orElse(own)
+                + (node.has("newer") ? " (it keeps its newer version " + node.get("version") + ")" : "");
     }
 
     private static String list(List<String> steps) {

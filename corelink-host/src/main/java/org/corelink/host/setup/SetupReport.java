@@ -46,9 +46,10 @@ record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal, boolean 
                     .filter(peer -> ca.get().isNamed(peer.name()))
                     .map(peer -> peer.address() + ":" + port)
                     .findFirst();
-            if (endpoint.isPresent() && nodes.shell(node).call("can_connect", endpoint.get()).hasCode(TIMED_OUT)) {
-                terminal.printProgress(node.target() + ": It can't reach " + endpoint.get() + ", so its certificate will"
-                        + " expire. Allow that TCP port in the CA node's firewall.");
+            if (endpoint.isPresent()
+                    && nodes.shell(node).call("can_connect", endpoint.get()).hasCode(TIMED_OUT)) {
+                terminal.printProgress(node.target() + ": It can't reach " + endpoint.get()
+                        + ", so its certificate will" + " expire. Allow that TCP port in the CA node's firewall.");
             }
         });
     }
@@ -65,8 +66,9 @@ record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal, boolean 
             terminal.print("Other machines can't open the web UI until its port is open in the firewall.");
         }
         // A link is a credential, so it only goes to a terminal.
-        Optional<JsonObject> link =
-                terminal.isInteractive() ? nodes.shell(node).call("corelink_login").json() : Optional.empty();
+        Optional<JsonObject> link = terminal.isInteractive()
+                ? nodes.shell(node).call("corelink_login").json()
+                : Optional.empty();
         terminal.print(link.map(json -> "Sign in within 5 minutes: " + json.requiredText("url"))
                 .orElse("The web UI is at " + state.url() + ". For a sign-in link, run: " + login));
     }
@@ -153,8 +155,10 @@ record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal, boolean 
                     + (marker.hasCode(0) ? " isn't" : " isn't writable, and may not be") + " shared with "
                     + String.join(", ", unshared)
                     + (usesSlurm
-                            ? ". Slurm copies no files, so put your project and its environment at the same path there."
-                            : ". Clone your project to the same path there, and submit jobs with --node any --snapshot."));
+                            ? ". Slurm copies no files, so put your project and its environment at the same"
+                                    + " path there."
+                            : ". Clone your project to the same path there, and submit jobs with --node any"
+                                    + " --snapshot."));
         } else if (logins.isEmpty() && !usesSlurm) {
             terminal.print("Your jobs can use all these nodes with --node any: SSH works from " + origin.name()
                     + ", and your home directory is shared.");

@@ -26,7 +26,8 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
     static final String CGROUP = "cgroup.conf";
 
     private static final String GPU = "gpu/dev/nvidia";
-    private static final List<String> TOPOLOGY = List.of("Boards", "SocketsPerBoard", "CoresPerSocket", "ThreadsPerCore");
+    private static final List<String> TOPOLOGY =
+            List.of("Boards", "SocketsPerBoard", "CoresPerSocket", "ThreadsPerCore");
 
     /** Slurm drains a node that has less than its line says, and a new kernel can take a little more. */
     private static final int MEMORY_PERCENT = 95;
@@ -53,7 +54,11 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
 
     /** It rises with each new controller. */
     static long firstJobId(NodeFacts node) {
-        return read(node, SLURM).value("FirstJobId").filter(id -> id.matches("[0-9]{1,8}")).map(Long::valueOf).orElse(1L);
+        return read(node, SLURM)
+                .value("FirstJobId")
+                .filter(id -> id.matches("[0-9]{1,8}"))
+                .map(Long::valueOf)
+                .orElse(1L);
     }
 
     static int gpuCount(NodeFacts node) {
@@ -61,7 +66,8 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
     }
 
     boolean usesCgroups() {
-        return !withoutCgroups && read(source, SLURM).value("ProctrackType").orElse("cgroup").contains("cgroup");
+        return !withoutCgroups
+                && read(source, SLURM).value("ProctrackType").orElse("cgroup").contains("cgroup");
     }
 
     boolean hasLostState() {
@@ -74,13 +80,19 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
         SlurmFile cgroup = read(source, CGROUP);
         if (withoutCgroups) {
             slurm = slurm.withAdminLine("ProctrackType=proctrack/linuxproc").withAdminLine("TaskPlugin=task/affinity");
-            cgroup = release(controller).compareTo("24.05") < 0 ? cgroup : cgroup.withAdminLine("CgroupPlugin=disabled");
+            cgroup =
+                    release(controller).compareTo("24.05") < 0 ? cgroup : cgroup.withAdminLine("CgroupPlugin=disabled");
         }
         SlurmFile gres = read(source, GRES);
         return Map.of(
                 SLURM, slurm.withOwnLines(settings(slurm)).text(),
                 GRES, gres.withOwnLines(nodeLines(gres, SlurmConfig::gresLines)).text(),
-                CGROUP, cgroup.withOwnLines(usesCgroups() ? List.of("ConstrainCores=yes", "ConstrainDevices=yes") : List.of()).text());
+                CGROUP,
+                        cgroup.withOwnLines(
+                                        usesCgroups()
+                                                ? List.of("ConstrainCores=yes", "ConstrainDevices=yes")
+                                                : List.of())
+                                .text());
     }
 
     private List<String> settings(SlurmFile former) {
@@ -105,9 +117,13 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
                 "KillWait=120",
                 "SrunPortRange=" + ClusterPorts.SRUN_RANGE,
                 "FirstJobId=" + (hasLostState() ? (firstId + ID_STEP) % MAX_FIRST_ID : firstId)));
-        List<String> gpuNodes = nodeLines.stream().filter(line -> gpus(line) > 0).toList();
+        List<String> gpuNodes =
+                nodeLines.stream().filter(line -> gpus(line) > 0).toList();
         // Each job takes a core, so a node with fewer cores than GPUs has to share them.
-        long jobsPerCore = gpuNodes.stream().mapToLong(line -> Math.ceilDiv(gpus(line), cores(line))).max().orElse(1);
+        long jobsPerCore = gpuNodes.stream()
+                .mapToLong(line -> Math.ceilDiv(gpus(line), cores(line)))
+                .max()
+                .orElse(1);
         if (jobsPerCore == 1) {
             gpuNodes.stream()
                     .mapToLong(line -> cores(line) / gpus(line) * number(line, "ThreadsPerCore"))
@@ -115,7 +131,8 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
                     .ifPresent(cpus -> lines.add("DefCpuPerGPU=" + cpus));
         }
         lines.addAll(nodeLines);
-        lines.add("PartitionName=main Nodes=ALL Default=YES" + (jobsPerCore > 1 ? " OverSubscribe=FORCE:" + jobsPerCore : ""));
+        lines.add("PartitionName=main Nodes=ALL Default=YES"
+                + (jobsPerCore > 1 ? " OverSubscribe=FORCE:" + jobsPerCore : ""));
         return lines;
     }
 
@@ -139,7 +156,9 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
                 .map(type -> "gpu:" + type.getKey() + ":" + type.getValue().size())
                 .collect(Collectors.joining(","));
         return "NodeName=" + name(node)
-                + TOPOLOGY.stream().map(key -> " " + key + "=" + number(hardware, key)).collect(Collectors.joining())
+                + TOPOLOGY.stream()
+                        .map(key -> " " + key + "=" + number(hardware, key))
+                        .collect(Collectors.joining())
                 + " RealMemory=" + (stillFits ? former : memory * MEMORY_PERCENT / 100)
                 + (gres.isEmpty() ? "" : " Gres=" + gres);
     }
@@ -158,7 +177,8 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
 
     private static Map<String, List<Integer>> gpuFiles(NodeFacts node) {
         return devices(node).stream()
-                .collect(Collectors.groupingBy(device -> type(node.get(GPU + device)), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        device -> type(node.get(GPU + device)), LinkedHashMap::new, Collectors.toList()));
     }
 
     /** For example {@code rtx_3090}. Slurm would take a leading digit for a count. */
@@ -181,6 +201,10 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
     }
 
     private static long gpus(String line) {
-        return Pattern.compile("gpu:\\w++:([0-9]{1,3})").matcher(line).results().mapToLong(gres -> Long.parseLong(gres.group(1))).sum();
+        return Pattern.compile("gpu:\\w++:([0-9]{1,3})")
+                .matcher(line)
+                .results()
+                .mapToLong(gres -> Long.parseLong(gres.group(1)))
+                .sum();
     }
 }

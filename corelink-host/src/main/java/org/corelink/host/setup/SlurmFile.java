@@ -61,7 +61,10 @@ record SlurmFile(String before, List<String> ownLines, String after) {
 
     SlurmFile withOwnLines(List<String> lines) {
         Set<String> taken = (before + after).lines().map(SlurmFile::key).collect(Collectors.toSet());
-        return new SlurmFile(before, lines.stream().filter(line -> !taken.contains(key(line))).toList(), after);
+        return new SlurmFile(
+                before,
+                lines.stream().filter(line -> !taken.contains(key(line))).toList(),
+                after);
     }
 
     /** Adds a line as if the admin had written it, unless there already is one for that setting. */
@@ -71,7 +74,8 @@ record SlurmFile(String before, List<String> ownLines, String after) {
     }
 
     String text() {
-        return before + BEGIN + ", which rewrites this part. To change a line, copy it below the end, on the controller.\n"
+        return before + BEGIN
+                + ", which rewrites this part. To change a line, copy it below the end, on the controller.\n"
                 + join(ownLines) + END + "\n" + after;
     }
 }

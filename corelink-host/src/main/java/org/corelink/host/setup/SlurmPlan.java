@@ -53,7 +53,8 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
     Optional<String> unaskedMove() {
         return presentController()
                 .filter(name -> named(name).isEmpty())
-                .map(name -> "Slurm's controller is on " + name + ". Name that node too. If it is lost, move the controller to "
+                .map(name -> "Slurm's controller is on " + name
+                        + ". Name that node too. If it is lost, move the controller to "
                         + controller().target() + ": " + command + " --queue slurm");
     }
 
@@ -97,8 +98,12 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
     }
 
     boolean needsRestart(NodeFacts node, Map<String, String> files) {
-        boolean isUp = node.has("active/munge") && daemons(node).stream().allMatch(daemon -> node.has("active/" + daemon));
-        return !isUp || !node.has("slurm-applied") || needsKey(node) || !changedFiles(node, files).isEmpty();
+        boolean isUp =
+                node.has("active/munge") && daemons(node).stream().allMatch(daemon -> node.has("active/" + daemon));
+        return !isUp
+                || !node.has("slurm-applied")
+                || needsKey(node)
+                || !changedFiles(node, files).isEmpty();
     }
 
     /** A line of the plan for each node that has something to do, by its target. */
@@ -109,7 +114,9 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         for (NodeFacts node : nodes) {
             String role = daemons(node).size() > 1 ? " with its controller" : "";
             if (!node.usesSlurm() || needsInstallation(node)) {
-                steps.put(node.target(), "set up Slurm " + SlurmConfig.release(node) + role + ", try a job, and hand it the queue");
+                steps.put(
+                        node.target(),
+                        "set up Slurm " + SlurmConfig.release(node) + role + ", try a job, and hand it the queue");
             } else if (isIncomplete || needsRestart(node, files)) {
                 steps.put(node.target(), "update Slurm's configuration" + role + ", and restart it");
             }
@@ -120,8 +127,9 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (nodes.stream().noneMatch(NodeFacts::usesSlurm)) {
-            notes.add("With Slurm, a waiting job of --node any starts on whichever node gets free, and users still take turns. You lose"
-                    + " reserve, run --for and --share, and snapshots no longer travel to nodes without a shared directory.");
+            notes.add("With Slurm, a waiting job of --node any starts on whichever node gets free, and users still take"
+                    + " turns. You lose reserve, run --for and --share, and snapshots no longer travel to nodes"
+                    + " without a shared directory.");
         }
         if (config().hasLostState()) {
             notes.add("The former controller's queue is lost, so its waiting jobs have to be submitted again.");
@@ -131,7 +139,8 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         }
         List<String> partial = new AccountCheck(nodes).missingSomewhere();
         if (!partial.isEmpty()) {
-            notes.add("These accounts don't exist on all nodes, so their jobs fail on the others: " + String.join(", ", partial) + ".");
+            notes.add("These accounts don't exist on all nodes, so their jobs fail on the others: "
+                    + String.join(", ", partial) + ".");
         }
         return notes;
     }
@@ -150,7 +159,8 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         }
         AccountCheck accounts = new AccountCheck(nodes);
         accounts.differing()
-                .forEach(user -> problems.add(accounts.describe(user) + ", but Slurm needs the same on all nodes. " + accounts.remedy(user, onNode)));
+                .forEach(user -> problems.add(accounts.describe(user) + ", but Slurm needs the same on all nodes. "
+                        + accounts.remedy(user, onNode)));
         FirewallPlan firewalls = new FirewallPlan(nodes, Optional.empty(), true);
         if (nodes.size() > 1 && nodes.stream().anyMatch(node -> firewalls.blocks(node, Use.SLURM))) {
             problems.addAll(firewalls.advice(onNode));
@@ -163,14 +173,15 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         return nodes.stream()
                 .filter(node -> node.has("other-slurm"))
                 .map(node -> node.target() + ": It has a Slurm that setup didn't configure (" + node.get("other-slurm")
-                        + "), so that stays as it is. Set queue = slurm or queue = builtin in /etc/corelink.conf yourself, and"
-                        + " restart CoreLink.")
+                        + "), so that stays as it is. Set queue = slurm or queue = builtin in /etc/corelink.conf"
+                        + " yourself, and restart CoreLink.")
                 .toList();
     }
 
     /** All nodes need the same files, and none may be left with a controller that has stopped. */
     Optional<String> unnamedProblem() {
-        Set<String> known = SlurmConfig.read(source(), SlurmConfig.SLURM).nodeLines().keySet();
+        Set<String> known =
+                SlurmConfig.read(source(), SlurmConfig.SLURM).nodeLines().keySet();
         List<String> online = nodes.stream()
                 .flatMap(node -> node.peers().stream())
                 .map(peer -> peer.name().split("\\.", 2)[0])
@@ -179,24 +190,28 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
                 .toList();
         return online.isEmpty()
                 ? Optional.empty()
-                : Optional.of("Slurm has more online nodes. Name them too: " + command + " " + String.join(" ", online));
+                : Optional.of(
+                        "Slurm has more online nodes. Name them too: " + command + " " + String.join(" ", online));
     }
 
     private Optional<String> releaseProblem(NodeFacts node, UnaryOperator<String> there) {
         String release = SlurmConfig.release(node);
         String wanted = SlurmConfig.release(controller());
         if (release.isEmpty()) {
-            return Optional.of("apt has no package slurmd. On Ubuntu, it's in universe. To read the package lists, run: "
-                    + there.apply("sudo apt-get update"));
+            return Optional.of(
+                    "apt has no package slurmd. On Ubuntu, it's in universe. To read the package lists, run: "
+                            + there.apply("sudo apt-get update"));
         }
         if (release.compareTo(MIN_RELEASE) < 0) {
-            return Optional.of("It has Slurm " + release + ", which can't use cgroup v2. Upgrade it to Debian 12 or Ubuntu 24.04,"
-                    + " or leave it out.");
+            return Optional.of("It has Slurm " + release
+                    + ", which can't use cgroup v2. Upgrade it to Debian 12 or Ubuntu 24.04," + " or leave it out.");
         }
         return wanted.isEmpty() || release.equals(wanted)
                 ? Optional.empty()
-                : Optional.of("It has Slurm " + release + ", but " + controller().target() + " has " + wanted
-                        + ", and a job can start on any node from any other. Upgrade to the same system, or leave it out.");
+                : Optional.of(
+                        "It has Slurm " + release + ", but " + controller().target() + " has " + wanted
+                                + ", and a job can start on any node from any other. Upgrade to the same system, or"
+                                + " leave it out.");
     }
 
     private Optional<String> cgroupProblem(NodeFacts node) {
@@ -212,22 +227,26 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         if (!name(node).matches("[A-Za-z0-9][\\w-]*+")) {
             return Optional.of("Slurm can't use its hostname. Rename it with hostnamectl.");
         }
-        List<NodeFacts> unresolved = nodes.stream().filter(other -> !resolves(node, other)).toList();
+        List<NodeFacts> unresolved =
+                nodes.stream().filter(other -> !resolves(node, other)).toList();
         if (unresolved.isEmpty()) {
             return Optional.empty();
         }
         String entries = unresolved.stream()
                 .map(other -> " -e " + ShellWord.of("1i " + address(node, other) + " " + name(other)))
                 .collect(Collectors.joining());
-        return Optional.of("It doesn't find " + unresolved.stream().map(SlurmConfig::name).collect(Collectors.joining(", "))
-                + " under that name. Correct your DNS, or with fixed IP addresses, run: " + there.apply("sudo sed -i" + entries + " /etc/hosts"));
+        return Optional.of(
+                "It doesn't find " + unresolved.stream().map(SlurmConfig::name).collect(Collectors.joining(", "))
+                        + " under that name. Correct your DNS, or with fixed IP addresses, run: "
+                        + there.apply("sudo sed -i" + entries + " /etc/hosts"));
     }
 
     /** Debian and Ubuntu give a node's own name a loopback address. */
     private static boolean resolves(NodeFacts node, NodeFacts other) {
         List<String> found = List.of(node.get("address/" + name(other)).split(" ", -1));
         boolean isSelf = node.target().equals(other.target());
-        return found.stream().anyMatch(address -> other.addresses().contains(address) || (isSelf && address.startsWith("127.")));
+        return found.stream()
+                .anyMatch(address -> other.addresses().contains(address) || (isSelf && address.startsWith("127.")));
     }
 
     private static String address(NodeFacts node, NodeFacts other) {
@@ -246,7 +265,8 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         if (!node.has("jobs") || (node.usesSlurm() && !config().hasLostState())) {
             return Optional.empty();
         }
-        return Optional.of("It has jobs that Slurm wouldn't know about: " + shorten(List.of(node.get("jobs").split(" ", -1)))
+        return Optional.of("It has jobs that Slurm wouldn't know about: "
+                + shorten(List.of(node.get("jobs").split(" ", -1)))
                 + ". Wait for them, or have them killed. To see them, run: corelink jobs");
     }
 

@@ -38,7 +38,9 @@ final class SlurmSetup {
         if (options.queue().isEmpty() && known.stream().noneMatch(node -> node.has("our-slurm") && node.usesSlurm())) {
             return Optional.empty();
         }
-        String[] request = Stream.concat(Stream.of("slurm_facts"), known.stream().map(SlurmConfig::name)).toArray(String[]::new);
+        String[] request = Stream.concat(
+                        Stream.of("slurm_facts"), known.stream().map(SlurmConfig::name))
+                .toArray(String[]::new);
         List<NodeShell.Reply> replies = nodes.onAll(shell -> shell.require("Can't look at Slurm.", request));
         List<NodeFacts> facts = IntStream.range(0, known.size())
                 .mapToObj(index -> known.get(index).with(replies.get(index).lines()))
@@ -66,7 +68,9 @@ final class SlurmSetup {
         if (goesBack()) {
             requireNoJobs(plan);
             return new Preview(
-                    leaving(plan).stream().collect(Collectors.toMap(NodeFacts::target, _ -> "return to the built-in queue, and stop Slurm")),
+                    leaving(plan).stream()
+                            .collect(Collectors.toMap(
+                                    NodeFacts::target, _ -> "return to the built-in queue, and stop Slurm")),
                     List.of());
         }
         List<String> problems = problems(plan);
@@ -106,7 +110,8 @@ final class SlurmSetup {
         }
         SetupException.requireNone(problems);
         if (!plan.steps().isEmpty()) {
-            List<NodeFacts> installing = plan.nodes().stream().filter(plan::needsInstallation).toList();
+            List<NodeFacts> installing =
+                    plan.nodes().stream().filter(plan::needsInstallation).toList();
             nodes.change(installing, node -> install(node, plan.missingPackages(node)));
             configure(survey(known).orElseThrow());
             handOver(survey(known).orElseThrow());
@@ -127,7 +132,8 @@ final class SlurmSetup {
     private void configure(SlurmPlan plan) throws SetupException, InterruptedException {
         SetupException.requireNone(plan.nodes().stream()
                 .filter(node -> !node.has("has-gpu-list") || !node.has("hardware"))
-                .map(node -> node.target() + ": Can't read its CPUs or GPUs. It needs CoreLink 0.03.3, and this has to work: "
+                .map(node -> node.target()
+                        + ": Can't read its CPUs or GPUs. It needs CoreLink 0.03.3, and this has to work: "
                         + nodes.commandLine(node, "sudo slurmd -C"))
                 .toList());
         Map<String, String> files = plan.config().files();
@@ -137,20 +143,29 @@ final class SlurmSetup {
             throw new SetupException(plan.source().target() + ": It has no key for munge. To create one, run: "
                     + nodes.commandLine(plan.source(), "sudo -u munge /usr/sbin/mungekey"));
         }
-        List<NodeFacts> changed = plan.nodes().stream().filter(node -> plan.needsRestart(node, files)).toList();
+        List<NodeFacts> changed = plan.nodes().stream()
+                .filter(node -> plan.needsRestart(node, files))
+                .toList();
         nodes.change(changed, node -> {
             NodeShell shell = nodes.shell(node);
             nodes.progress(shell, "Configuring Slurm...");
             if (plan.needsKey(node)) {
-                shell.require("Can't store munge's key.", "write_munge_key", key.lines().getLast());
+                shell.require(
+                        "Can't store munge's key.",
+                        "write_munge_key",
+                        key.lines().getLast());
             }
             for (String file : SlurmPlan.changedFiles(node, files)) {
                 byte[] content = Objects.requireNonNull(files.get(file)).getBytes(StandardCharsets.UTF_8);
-                shell.require("Can't write " + file + ".", "write_slurm_file", file, Base64.getEncoder().encodeToString(content));
+                shell.require(
+                        "Can't write " + file + ".",
+                        "write_slurm_file",
+                        file,
+                        Base64.getEncoder().encodeToString(content));
             }
         });
-        Map<Boolean, List<NodeFacts>> isController =
-                changed.stream().collect(Collectors.partitioningBy(node -> plan.daemons(node).size() > 1));
+        Map<Boolean, List<NodeFacts>> isController = changed.stream()
+                .collect(Collectors.partitioningBy(node -> plan.daemons(node).size() > 1));
         for (boolean first : List.of(true, false)) {
             nodes.change(Objects.requireNonNull(isController.get(first)), node -> start(node, plan.daemons(node)));
         }
@@ -160,7 +175,8 @@ final class SlurmSetup {
         NodeShell shell = nodes.shell(node);
         nodes.progress(shell, "Starting Slurm...");
         shell.require(
-                "Slurm didn't start. For its whole log, run: " + shell.commandLine("sudo journalctl -u " + String.join(" -u ", daemons) + " -e"),
+                "Slurm didn't start. For its whole log, run: "
+                        + shell.commandLine("sudo journalctl -u " + String.join(" -u ", daemons) + " -e"),
                 Stream.concat(Stream.of("start_slurm"), daemons.stream()).toArray(String[]::new));
     }
 
@@ -170,7 +186,8 @@ final class SlurmSetup {
         NodeShell controller = nodes.shell(plan.controller());
         for (NodeFacts node : plan.nodes()) {
             String log = " For its log, run: " + nodes.commandLine(node, "sudo journalctl -u slurmd -e");
-            controller.require("Slurm can't use " + node.target() + "." + log, "await_slurm_node", SlurmConfig.name(node));
+            controller.require(
+                    "Slurm can't use " + node.target() + "." + log, "await_slurm_node", SlurmConfig.name(node));
             if (!node.usesSlurm()) {
                 nodes.progress(nodes.shell(node), "Trying a job...");
                 controller.require(
@@ -192,7 +209,9 @@ final class SlurmSetup {
 
     private static List<NodeFacts> leaving(SlurmPlan plan) {
         return plan.nodes().stream()
-                .filter(node -> node.usesSlurm() || (node.has("our-slurm") && !node.keysAfter("active/slurm").isEmpty()))
+                .filter(node -> node.usesSlurm()
+                        || (node.has("our-slurm")
+                                && !node.keysAfter("active/slurm").isEmpty()))
                 .toList();
     }
 

@@ -94,7 +94,8 @@ class FirewallTest {
 
         assertThat(access("Status: inactive\n", "")).isEqualTo(Access.OPEN);
         assertThat(access(open, "")).isEqualTo(Access.OPEN);
-        assertThat(access(open.replace("allow (incoming)", "deny (incoming)"), "")).isEqualTo(Access.CLOSED);
+        assertThat(access(open.replace("allow (incoming)", "deny (incoming)"), ""))
+                .isEqualTo(Access.CLOSED);
     }
 
     @ParameterizedTest
@@ -136,8 +137,10 @@ class FirewallTest {
     void aRuleForAnotherNodeDoesNotLetThisOneIn() {
         String rules = UFW.formatted("Anywhere ALLOW IN 10.0.0.7");
 
-        assertThat(obstacles(rules, "", CA, new Senders("eth0", LAN.network(), AddressRange.read("10.0.0.7")))).isEmpty();
-        assertThat(obstacles(rules, "", CA, new Senders("eth0", LAN.network(), AddressRange.read("10.0.0.8")))).hasSize(1);
+        assertThat(obstacles(rules, "", CA, new Senders("eth0", LAN.network(), AddressRange.read("10.0.0.7"))))
+                .isEmpty();
+        assertThat(obstacles(rules, "", CA, new Senders("eth0", LAN.network(), AddressRange.read("10.0.0.8"))))
+                .hasSize(1);
     }
 
     @Test
@@ -146,6 +149,7 @@ class FirewallTest {
 
         assertThat(obstacles(limited, "", CA, LAN).getFirst().commandLine())
                 .startsWith("sudo ufw prepend allow proto tcp from 10.0.0.0/24 to any port 443,47102,47103 && ");
-        assertThat(obstacles(limited, "", CA, Senders.UNKNOWN).getFirst().commands()).isEmpty();
+        assertThat(obstacles(limited, "", CA, Senders.UNKNOWN).getFirst().commands())
+                .isEmpty();
     }
 }

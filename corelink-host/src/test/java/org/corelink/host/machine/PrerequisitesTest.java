@@ -310,7 +310,17 @@ class PrerequisitesTest {
         assertThat(finding.severity()).isEqualTo(Severity.WARN);
         assertThat(finding.fix())
                 .containsExactly(
-                        List.of("ufw", "allow", "proto", "tcp", "from", "192.168.1.0/24", "to", "any", "port", "443,47102,47103"),
+                        List.of(
+                                "ufw",
+                                "allow",
+                                "proto",
+                                "tcp",
+                                "from",
+                                "192.168.1.0/24",
+                                "to",
+                                "any",
+                                "port",
+                                "443,47102,47103"),
                         List.of(
                                 "ufw",
                                 "allow",

@@ -87,12 +87,15 @@ class GuestSlurmIT {
             // The guest is so slow that Slurm needs the admin's own timeouts.
             host.write("/etc/slurm/slurm.conf", "MessageTimeout=60\n# Begin of corelink setup\n");
 
-            assertThat(host.run("corelink setup --yes --new-cluster --queue slurm")).contains("Slurm runs the jobs");
+            assertThat(host.run("corelink setup --yes --new-cluster --queue slurm"))
+                    .contains("Slurm runs the jobs");
             host.run("sleep 10; sync");
             guest.cutPower();
             guest.powerOn();
 
-            await(TIMEOUT, () -> assertThat(host.run("sinfo --noheader --format=%T")).isEqualTo("idle"));
+            await(
+                    TIMEOUT,
+                    () -> assertThat(host.run("sinfo --noheader --format=%T")).isEqualTo("idle"));
             host.runAs("ben", "sbatch --gres=gpu:2 --wrap 'sleep 3000'");
             await(TIMEOUT, () -> host.run("squeue --states=R | grep ben"));
             assertThat(host.runAs("anna", "corelink run show")).isEqualTo("visible 0 devices 2");

@@ -181,10 +181,18 @@ class SetupFaultsIT {
                 return now.tv_sec;
             }
             """);
-        lab.ws2.write("/etc/systemd/system/clock.service",
-                "[Service]\nType=oneshot\nRemainAfterExit=yes\nExecStart=rm /etc/ld.so.preload\n[Install]\nWantedBy=basic.target\n");
+        lab.ws2.write(
+                "/etc/systemd/system/clock.service",
+                "[Service]\n"
+                        + "Type=oneshot\n"
+                        + "RemainAfterExit=yes\n"
+                        + "ExecStart=rm /etc/ld.so.preload\n"
+                        + "[Install]\n"
+                        + "WantedBy=basic.target\n");
         lab.ws2.write("/etc/systemd/ntp-units.d/10-clock.list", "clock.service\n");
-        lab.ws2.run("gcc -shared -fPIC -o /usr/lib/shift.so shift.c; echo /usr/lib/shift.so >/etc/ld.so.preload; systemctl daemon-reload");
+        lab.ws2.run(
+                "gcc -shared -fPIC -o /usr/lib/shift.so shift.c; echo /usr/lib/shift.so >/etc/ld.so.preload; systemctl"
+                        + " daemon-reload");
         String command = "corelink setup --dry-run ws1 ws2 ws3";
 
         String refusal = expect(3, type(lab.ws1, command));
@@ -202,9 +210,15 @@ class SetupFaultsIT {
         String command = "corelink setup ws1 ws2 ws3";
 
         String invite = after("get one, run:", expect(3, type(lab.ws1, command)));
-        lab.ws1.runAs("admin", "setsid -f python3 /srv/terminal.py " + ShellWord.of(invite) + " '' " + PASSWORD + " >invitation 2>&1");
+        lab.ws1.runAs(
+                "admin",
+                "setsid -f python3 /srv/terminal.py " + ShellWord.of(invite) + " '' " + PASSWORD + " >invitation 2>&1");
         await(() -> lab.ws1.runAs("admin", "grep Waiting invitation"));
-        expect(0, type(lab.ws3, after("Run this on the new node:", lab.ws1.runAs("admin", "cat invitation")) + " --merge"));
+        expect(
+                0,
+                type(
+                        lab.ws3,
+                        after("Run this on the new node:", lab.ws1.runAs("admin", "cat invitation")) + " --merge"));
 
         expect(0, type(lab.ws1, command));
         lab.assertOneEncryptedCluster();

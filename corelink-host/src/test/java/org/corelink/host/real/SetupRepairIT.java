@@ -54,8 +54,8 @@ public class SetupRepairIT {
     private static RealHost withUfw(RealHost host) throws IOException {
         SetupLab.prepare(host);
         host.install("firewalls");
-        host.run("sed -i s/^IPV6=.*/IPV6=no/ /etc/default/ufw; sed -i s/^IPT_SYSCTL=.*// /etc/default/ufw; ufw logging off;"
-                + " ufw allow OpenSSH; ufw --force enable");
+        host.run("sed -i s/^IPV6=.*/IPV6=no/ /etc/default/ufw; sed -i s/^IPT_SYSCTL=.*// /etc/default/ufw; ufw logging"
+                + " off; ufw allow OpenSSH; ufw --force enable");
         return host;
     }
 
@@ -67,7 +67,8 @@ public class SetupRepairIT {
         for (RealHost host : hosts()) {
             host.run("ip neighbour flush all");
             for (RealHost other : hosts()) {
-                host.run("sed -i '/^10.* %2$s$/d' /etc/hosts; echo %1$s %2$s >>/etc/hosts".formatted(other.address(), other.name()));
+                host.run("sed -i '/^10.* %2$s$/d' /etc/hosts; echo %1$s %2$s >>/etc/hosts"
+                        .formatted(other.address(), other.name()));
             }
         }
     }
@@ -91,9 +92,11 @@ public class SetupRepairIT {
 
     private static void assertWorkingLab() throws IOException {
         for (RealHost host : hosts()) {
-            await(() -> assertThat(host.run("corelink status --json")).contains("\"encryption\":\"on\"", "\"onlineNodeCount\":3"));
+            await(() -> assertThat(host.run("corelink status --json"))
+                    .contains("\"encryption\":\"on\"", "\"onlineNodeCount\":3"));
             assertThat(host.runAs("ben", "corelink role ben")).contains("ben has the admin role");
-            assertThat(host.run(DATA + "cat alerts spare-password; stat -c %a spare-password")).contains("ops@lab", "s3cret\n600");
+            assertThat(host.run(DATA + "cat alerts spare-password; stat -c %a spare-password"))
+                    .contains("ops@lab", "s3cret\n600");
         }
         await(() -> ws3.run("corelink regen-cert"));
         ws3.run("curl -skf --max-time 20 https://ws1/readyz");
@@ -118,7 +121,9 @@ public class SetupRepairIT {
             // What a reboot does to the rules.
             host.run("nft flush ruleset; /lib/ufw/ufw-init start; ufw status | grep -x 'Status: active'");
         }
-        assertThat(expect(0, type(ws2, SETUP + "ws1 ws2 ws3"))).contains("/login#").doesNotContain("blocking");
+        assertThat(expect(0, type(ws2, SETUP + "ws1 ws2 ws3")))
+                .contains("/login#")
+                .doesNotContain("blocking");
         ws3.run("ufw allow OpenSSH");
         assertThat(ws1.tryAs("root", "corelink check").output()).contains("ufw allows CoreLink");
     }
@@ -127,13 +132,19 @@ public class SetupRepairIT {
     @Order(2)
     void anotherSetupSpreadsTheAlertSettings() throws IOException {
         ws3.install("smtp");
-        ws3.startService("smtp", "sh -c 'exec /usr/bin/python3 -u -m aiosmtpd --nosetuid --listen 0.0.0.0:2525 >/root/mail'");
-        ws1.run(DATA + "umask 077; echo s3cret >spare-password; printf 'mail ops@lab.example smtp=ws3:2525\\nwait down 20s\\n' >alerts");
+        ws3.startService(
+                "smtp", "sh -c 'exec /usr/bin/python3 -u -m aiosmtpd --nosetuid --listen 0.0.0.0:2525 >/root/mail'");
+        ws1.run(DATA
+                + "umask 077; echo s3cret >spare-password; printf 'mail ops@lab.example smtp=ws3:2525\\n"
+                + "wait down 20s\\n"
+                + "' >alerts");
         for (RealHost host : hosts()) {
             host.run("corelink role ben admin");
         }
 
-        assertThat(expect(0, type(ws2, ALL))).contains("copy ws1's alert settings").doesNotContain("s3cret", "czNjcmV0");
+        assertThat(expect(0, type(ws2, ALL)))
+                .contains("copy ws1's alert settings")
+                .doesNotContain("s3cret", "czNjcmV0");
 
         assertWorkingLab();
         assertThat(expect(3, type(ws2, ALL + " --new-ca"))).contains("Leave out --new-ca");
@@ -144,8 +155,11 @@ public class SetupRepairIT {
     @Order(3)
     void aBackupFromBeforeARenewalAndARotationBringsTheLabBack() throws IOException {
         for (RealHost host : List.of(ws2, ws3)) {
-            host.runAs("anna", "corelink wait $(corelink run -d --name before true); for i in $(seq " + JOBS
-                    + "); do corelink run -d sh -c 'echo $CORELINK_JOB_ID >>starts; until [ -e go ]; do sleep 2; done' >>ids; done");
+            host.runAs(
+                    "anna",
+                    "corelink wait $(corelink run -d --name before true); for i in $(seq " + JOBS
+                            + "); do corelink run -d sh -c 'echo $CORELINK_JOB_ID >>starts; until [ -e go ]; do sleep"
+                            + " 2; done' >>ids; done");
         }
         byte[] backup = Base64.getMimeDecoder().decode(ws1.run("corelink backup backup >/dev/null; base64 backup"));
         ws3.run("corelink regen-cert");
@@ -153,16 +167,20 @@ public class SetupRepairIT {
         lan.destroy(ws1);
 
         await(Duration.ofMinutes(4), () -> assertThat(ws3.run("cat mail")).contains("ws1: Offline"));
-        assertThat(ws3.tryAs("root", "corelink regen-cert").output()).contains("setup --new-ca").doesNotContain("corelink serve");
+        assertThat(ws3.tryAs("root", "corelink regen-cert").output())
+                .contains("setup --new-ca")
+                .doesNotContain("corelink serve");
         assertThat(ws3.tryAs("root", "corelink invite").output()).contains("setup --new-ca");
         ws1 = withUfw(lan.bootAgain("ws1", 7));
         updateNames();
         assertThat(ws3.run("grep -c '^Subject:.*ws1: Offline' mail")).isEqualTo("1");
         String subnet = ws1.address().replaceFirst("[0-9]+$", "0/24");
-        ws1.run(String.join("; ", DocumentedCommands.under("network.md", "## Ports")).replace("192.168.1.0/24", subnet));
+        ws1.run(String.join("; ", DocumentedCommands.under("network.md", "## Ports"))
+                .replace("192.168.1.0/24", subnet));
         ws1.write("/root/corelink-backup.tar.gz", backup);
         ws1.installCoreLink();
-        String setup = after("run this without sudo:", ws1.run("corelink restore corelink-backup.tar.gz --data /var/lib/corelink"));
+        String setup = after(
+                "run this without sudo:", ws1.run("corelink restore corelink-backup.tar.gz --data /var/lib/corelink"));
         ws2.runAs("admin", "ssh-keygen -R ws1");
 
         assertThat(expect(0, type(ws2, setup + " --dry-run")))
@@ -176,7 +194,8 @@ public class SetupRepairIT {
     @Test
     @Order(4)
     void aNewCaBringsTheLabBackWithoutABackup() throws IOException {
-        String lastId = ws1.runAs("anna", "id=$(corelink run -d --name lost true); corelink wait $id >/dev/null; echo $id");
+        String lastId =
+                ws1.runAs("anna", "id=$(corelink run -d --name lost true); corelink wait $id >/dev/null; echo $id");
         await(() -> assertThat(ws2.run("corelink jobs --all")).contains("lost"));
         String oldCa = ws2.run("sha256sum </var/lib/corelink/nodes/ws2/current/ca.crt");
         lan.destroy(ws1);
@@ -188,7 +207,8 @@ public class SetupRepairIT {
             table inet filter { chain input {
                 type filter hook input priority filter; policy drop
                 iif lo accept; ct state established,related accept; tcp dport ssh ct state new limit rate 10/second accept
-            }; }""");
+            }; }\
+            """);
         ws1.run("systemctl restart nftables");
         updateNames();
         ws2.runAs("admin", "ssh-keygen -R ws1");
@@ -197,7 +217,8 @@ public class SetupRepairIT {
         String setup = after("Without one, replace it:", expect(3, type(ws2, ALL)));
         pasteFirewallAdvice(expect(3, type(ws2, setup)), 1);
         ws1.run("nft flush ruleset; systemctl restart nftables; nft list ruleset | grep 'policy drop'");
-        interruptAtEach(setup, "Installing", "Starting", "file roles", "Turning on", "Inviting", "Joining", "Turning off");
+        interruptAtEach(
+                setup, "Installing", "Starting", "file roles", "Turning on", "Inviting", "Joining", "Turning off");
 
         assertThat(expect(0, type(ws2, setup))).contains("need the new CA certificate");
         assertWorkingLab();
@@ -207,7 +228,8 @@ public class SetupRepairIT {
         assertThat(number(ws1.runAs("anna", "corelink run -d true"))).isGreaterThan(number(lastId));
         assertThat(ws2.run("corelink jobs --all")).contains("lost");
         for (RealHost host : List.of(ws2, ws3)) {
-            assertThat(host.runAs("anna", "touch go; corelink wait $(cat ids)").lines()).hasSize(JOBS);
+            assertThat(host.runAs("anna", "touch go; corelink wait $(cat ids)").lines())
+                    .hasSize(JOBS);
             assertThat(host.runAs("anna", "cat starts").lines()).hasSize(JOBS).doesNotHaveDuplicates();
             assertThat(host.runAs("anna", "corelink jobs 1")).contains("before");
         }
@@ -222,7 +244,8 @@ public class SetupRepairIT {
     void anEvictedNodeStaysOutUnlessTheAdminConfirmsIt() throws IOException {
         String key = ws2.run("cat /etc/ssh/test-key.pub");
         for (RealHost host : hosts()) {
-            host.run("echo '" + key + "' >>/etc/ssh/test-key.pub; echo 'admin ALL=NOPASSWD: ALL' >/etc/sudoers.d/admin");
+            host.run(
+                    "echo '" + key + "' >>/etc/ssh/test-key.pub; echo 'admin ALL=NOPASSWD: ALL' >/etc/sudoers.d/admin");
         }
         ws2.run("install -o admin -m 600 /etc/ssh/test-key ~admin/.ssh/id_ed25519");
         ws1.run("corelink evict ws3");
@@ -238,10 +261,13 @@ public class SetupRepairIT {
     @Order(6)
     void aUserWhoLeavesHasNoJobOrReservationLeft() throws IOException {
         for (RealHost host : List.of(ws2, ws3)) {
-            host.runAs("anna", "corelink reserve --gpu 0 --for 5d; corelink reserve --gpu 1 --from 'tomorrow 23:00' --for 1h;"
-                    + " for i in $(seq " + JOBS + "); do corelink run -d --name leaving sleep 600; done");
+            host.runAs(
+                    "anna",
+                    "corelink reserve --gpu 0 --for 5d; corelink reserve --gpu 1 --from 'tomorrow 23:00' --for 1h;"
+                            + " for i in $(seq " + JOBS + "); do corelink run -d --name leaving sleep 600; done");
         }
-        await(() -> assertThat(ws2.run("corelink jobs -q leaving 2>/dev/null").lines()).hasSize(2 * JOBS));
+        await(() -> assertThat(ws2.run("corelink jobs -q leaving 2>/dev/null").lines())
+                .hasSize(2 * JOBS));
         List<String> steps = DocumentedCommands.under("access.md", "## Remove a user");
 
         for (RealHost host : hosts()) {
@@ -249,7 +275,8 @@ public class SetupRepairIT {
         }
         String output = ws2.runAs("admin", String.join("; ", steps.subList(1, steps.size())));
 
-        assertThat(output.lines().filter(line -> line.startsWith("Released anna's"))).hasSize(4);
+        assertThat(output.lines().filter(line -> line.startsWith("Released anna's")))
+                .hasSize(4);
         await(() -> assertThat(ws2.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
         assertThat(ws2.tryAs("admin", "corelink release --user anna").output()).contains("anna has no reservations");
     }
@@ -257,19 +284,24 @@ public class SetupRepairIT {
     @Test
     @Order(7)
     void theCaNodeCanRetire() throws IOException {
-        assertThat(expect(1, ws2.tryAs("admin", "corelink remove ws1"))).contains("ws1 is online").doesNotContain("kill");
+        assertThat(expect(1, ws2.tryAs("admin", "corelink remove ws1")))
+                .contains("ws1 is online")
+                .doesNotContain("kill");
         ws1.runAs("ben", "corelink run -d sleep 600");
         await(() -> ws1.run("pgrep -u ben -xf 'sleep 600'"));
         String purged = ws1.run("apt-get purge -y corelink");
         assertThat(purged).contains("/var/cache/corelink.deb");
         String job = ws1.run("pgrep -u ben -xf 'sleep 600'");
-        assertThat(ws1.tryAs("root", after("To find their processes, run:", purged)).output()).contains("/proc/" + job + "/");
+        assertThat(ws1.tryAs("root", after("To find their processes, run:", purged))
+                        .output())
+                .contains("/proc/" + job + "/");
         ws1.run(after("To delete them, run:", purged));
-        assertThat(ws1.run("test ! -e /opt/corelink; find /etc /usr/bin /usr/lib/systemd /usr/share/man /var/lib /var/cache /var/backups -iname '*corelink*'"
-                        + " -not -path '/var/lib/systemd/*'"))
+        assertThat(ws1.run("test ! -e /opt/corelink; find /etc /usr/bin /usr/lib/systemd /usr/share/man /var/lib"
+                        + " /var/cache /var/backups -iname '*corelink*' -not -path '/var/lib/systemd/*'"))
                 .isEmpty();
 
-        assertThat(ws2.runAs("admin", "corelink setup --yes --new-ca ws2 ws3")).contains("replace the lost CA", "2 nodes are online");
+        assertThat(ws2.runAs("admin", "corelink setup --yes --new-ca ws2 ws3"))
+                .contains("replace the lost CA", "2 nodes are online");
         await(() -> ws3.run("corelink regen-cert"));
         await(() -> ws2.runAs("admin", "corelink remove ws1"));
 
@@ -283,7 +315,9 @@ public class SetupRepairIT {
     void aCaWhoseKeyIsGoneIsReplacedOnItsNode() throws IOException {
         ws2.run("systemctl stop corelink; rm /var/lib/corelink/ca/ca.key");
 
-        ws2.runAs("admin", after("Without one, replace it:", expect(3, ws2.tryAs("admin", "corelink setup --yes ws2 ws3"))));
+        ws2.runAs(
+                "admin",
+                after("Without one, replace it:", expect(3, ws2.tryAs("admin", "corelink setup --yes ws2 ws3"))));
 
         await(() -> ws3.run("corelink regen-cert"));
     }

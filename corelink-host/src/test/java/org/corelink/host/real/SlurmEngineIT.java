@@ -291,14 +291,17 @@ class SlurmEngineIT {
         slurm.restart(true, "Prolog=/bin/false", "MinJobAge=20");
         try {
             String id = anna("corelink run -d --name doomed -- true");
-            await(() -> assertThat(anna("corelink jobs --long mine")).containsPattern(id + " +failed .*couldn't be started"));
+            await(() -> assertThat(anna("corelink jobs --long mine"))
+                    .containsPattern(id + " +failed .*couldn't be started"));
             String cancelled = anna("corelink run -d --name unwanted -- true");
             assertThat(host.run("squeue --noheader --format=%y --jobs " + cancelled.replace("slurm/", "")))
                     .as("the nice value without slurm-turns")
                     .isEqualTo("0");
             anna("corelink kill " + cancelled);
 
-            await(Duration.ofMinutes(3), () -> assertThat(host.run("squeue --noheader --states=all")).isEmpty());
+            await(
+                    Duration.ofMinutes(3),
+                    () -> assertThat(host.run("squeue --noheader --states=all")).isEmpty());
 
             assertThat(anna("corelink jobs --long mine"))
                     .containsPattern(id + " .*doomed .*couldn't be started")

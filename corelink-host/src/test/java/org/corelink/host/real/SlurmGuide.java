@@ -83,8 +83,9 @@ final class SlurmGuide {
 
     /** Each job holds its GPU until a file with its name exists in a shared directory. The cluster has 12 free GPUs. */
     static void assertUsersTakeTurns(RealHost host, String directory) throws IOException {
-        String submit = "cd " + directory + "; corelink run -d --node any %s -- sh -c 'echo %s $(hostname) >>starts; until [ -e"
-                + " all ] || [ -e %2$s ]; do sleep 1; done' 2>/dev/null";
+        String submit =
+                "cd " + directory + "; corelink run -d --node any %s -- sh -c 'echo %s $(hostname) >>starts; until [ -e"
+                        + " all ] || [ -e %2$s ]; do sleep 1; done' 2>/dev/null";
         host.run("install -m 666 /dev/null " + directory + "/starts");
         host.runAs("anna", submit.formatted("--param i=1..12", "early{i}"));
         await(() -> assertThat(host.run("cat " + directory + "/starts").lines()).hasSize(12));
@@ -95,7 +96,10 @@ final class SlurmGuide {
         // Each job that starts on the one free GPU ends immediately.
         String onWs3 = host.run("grep -m 1 ws3 " + directory + "/starts").split(" ", 2)[0];
         host.run("cd " + directory + "; touch urgent anna{1..5} ben{1..3} " + onWs3);
-        await(Duration.ofMinutes(4), () -> assertThat(host.run("cat " + directory + "/starts").lines()).hasSize(21));
+        await(
+                Duration.ofMinutes(4),
+                () -> assertThat(host.run("cat " + directory + "/starts").lines())
+                        .hasSize(21));
 
         assertThat(host.run("tail -n 9 " + directory + "/starts").lines().toList())
                 .allMatch(line -> line.endsWith(" ws3"))

@@ -159,28 +159,35 @@ class SlurmSweepIT {
     void setupLooksFirstAndMovesTheClusterToSlurm() throws IOException {
         RealHost ws2 = hosts.get(1);
         RealHost ws3 = hosts.getLast();
-        assertThat(DocumentedCommands.under("slurm.md", "## Set it up").getFirst()).isEqualTo("./" + MOVE);
+        assertThat(DocumentedCommands.under("slurm.md", "## Set it up").getFirst())
+                .isEqualTo("./" + MOVE);
         // Only SSH knows the names at first.
         for (RealHost host : hosts) {
-            ws1.runAs("admin", "printf 'Host %s\\nHostName %s\\n' >>.ssh/config".formatted(host.name(), host.address()));
+            ws1.runAs(
+                    "admin", "printf 'Host %s\\nHostName %s\\n' >>.ssh/config".formatted(host.name(), host.address()));
         }
         ws3.install("firewalls");
-        ws3.run("sed -i 's/^IPV6=.*/IPV6=no/; /^IPT_SYSCTL/d' /etc/default/ufw; ufw logging off; ufw allow 22,443/tcp; ufw allow"
-                + " 47100:47101/udp; ufw --force enable");
+        ws3.run("sed -i 's/^IPV6=.*/IPV6=no/; /^IPT_SYSCTL/d' /etc/default/ufw; ufw logging off; ufw allow 22,443/tcp;"
+                + " ufw allow 47100:47101/udp; ufw --force enable");
         String running = ws2.runAs("anna", "corelink run -d sleep 600");
 
         String refusal = expect(3, type(ws1, MOVE));
 
-        assertThat(refusal).contains("ws2: It has jobs that Slurm wouldn't know about: " + running, "ws3: ufw is blocking TCP 6817");
+        assertThat(refusal)
+                .contains(
+                        "ws2: It has jobs that Slurm wouldn't know about: " + running, "ws3: ufw is blocking TCP 6817");
         ws1.run("test ! -e /etc/slurm");
-        for (String line : refusal.lines().filter(each -> each.contains("sudo ")).toList()) {
+        for (String line :
+                refusal.lines().filter(each -> each.contains("sudo ")).toList()) {
             expect(0, type(ws1, line.replaceFirst(".*, run: ", "")));
         }
         ws2.runAs("anna", "corelink kill " + running);
         ws3.run("systemctl mask slurmd");
-        assertThat(expect(130, type(ws1, MOVE, "Installing Slurm", RealHost.PASSWORD))).contains("You lose reserve");
+        assertThat(expect(130, type(ws1, MOVE, "Installing Slurm", RealHost.PASSWORD)))
+                .contains("You lose reserve");
         assertThat(expect(1, type(ws1, MOVE))).contains("ws3: Slurm didn't start", "run the same command again");
-        assertThat(ws3.runAs("anna", "id=$(corelink run -d true); corelink wait $id")).startsWith("ws3/");
+        assertThat(ws3.runAs("anna", "id=$(corelink run -d true); corelink wait $id"))
+                .startsWith("ws3/");
         ws3.run("systemctl unmask slurmd");
         for (String step : List.of("Starting Slurm", "Trying a job", "Setting queue")) {
             assertThat(expect(130, type(ws1, MOVE, step, RealHost.PASSWORD))).contains(step);
@@ -189,11 +196,16 @@ class SlurmSweepIT {
 
         String key = ws1.run("base64 -w 0 /etc/munge/munge.key | cut -c 1-40");
         for (RealHost host : hosts) {
-            assertThat(output + host.run("journalctl; grep -rs '' /home/admin /var/log/apt || true")).doesNotContain(key);
+            assertThat(output + host.run("journalctl; grep -rs '' /home/admin /var/log/apt || true"))
+                    .doesNotContain(key);
             await(() -> assertThat(host.rows("free", "node")).hasSize(hosts.size() * StandInGpus.COUNT));
         }
-        assertThat(new SlurmGuide(hosts).tryIt()).contains("idle ws[1-3]", "\nws2\n").endsWith("(printenv) finished: exit code 0");
-        assertThat(expect(0, type(ws1, "corelink setup ws1 ws2 ws3"))).contains("nothing to do").doesNotContain("Continue?");
+        assertThat(new SlurmGuide(hosts).tryIt())
+                .contains("idle ws[1-3]", "\nws2\n")
+                .endsWith("(printenv) finished: exit code 0");
+        assertThat(expect(0, type(ws1, "corelink setup ws1 ws2 ws3")))
+                .contains("nothing to do")
+                .doesNotContain("Continue?");
         assertThat(ws2.runAs("anna", "corelink run --node ws3 -- hostname")).isEqualTo("ws3");
     }
 
@@ -294,7 +306,8 @@ class SlurmSweepIT {
         assertThat(ws4.run("sinfo --noheader --Node --format='%N %T %60G'; scontrol show config | grep KillWait"))
                 .contains("ws3 idle gpu:h100_80gb_hbm3:3,gpu:rtx_3090:1", "ws4 idle (null)", "= 45 sec");
         assertThat(ws4.runAs("anna", "cd /; corelink run -- hostname")).matches("ws[123]");
-        assertThat(ws1.run("srun --gres=gpu:rtx_3090:1 printenv SLURMD_NODENAME SLURM_STEP_GPUS")).isEqualTo("ws3\n1");
+        assertThat(ws1.run("srun --gres=gpu:rtx_3090:1 printenv SLURMD_NODENAME SLURM_STEP_GPUS"))
+                .isEqualTo("ws3\n1");
         assertThat(expect(0, type(ws1, "corelink setup ws2"))).contains("nothing to do");
         lan.destroy(ws4);
     }
@@ -319,19 +332,23 @@ class SlurmSweepIT {
         ws2.runAs("admin", "rm -f .ssh/known_hosts");
         await(() -> assertThat(ws2.run("corelink status --json")).contains("\"onlineNodeCount\":2"));
 
-        assertThat(expect(0, type(ws2, "corelink setup --new-ca ws1 ws2 ws3"))).contains("queue is lost", "controller on ws1");
+        assertThat(expect(0, type(ws2, "corelink setup --new-ca ws1 ws2 ws3")))
+                .contains("queue is lost", "controller on ws1");
 
         String id = ws2.runAs("anna", "cd /; corelink run -d sleep 600");
         assertThat(id).matches("slurm/[0-9]{7}");
         assertThat(fresh.run("grep -B 1 ^KillWait /etc/slurm/slurm.conf")).isEqualTo("# Ours\nKillWait=45");
-        String back = DocumentedCommands.under("slurm.md", "## Go back").getFirst().substring("./".length());
+        String back =
+                DocumentedCommands.under("slurm.md", "## Go back").getFirst().substring("./".length());
         assertThat(expect(3, type(ws2, back))).contains("Slurm still has jobs: " + id);
         ws2.runAs("anna", "corelink kill " + id);
         await(() -> assertThat(ws2.run("squeue --noheader")).isEmpty());
         expect(0, type(ws2, back));
         for (RealHost host : List.of(fresh, ws2)) {
-            assertThat(host.runAs("anna", "corelink wait $(corelink run -d true)")).startsWith(host.name() + "/");
-            assertThat(host.run("dpkg -s slurmd | grep ^Status; pgrep -l 'slurm|munge' || true")).isEqualTo("Status: install ok installed");
+            assertThat(host.runAs("anna", "corelink wait $(corelink run -d true)"))
+                    .startsWith(host.name() + "/");
+            assertThat(host.run("dpkg -s slurmd | grep ^Status; pgrep -l 'slurm|munge' || true"))
+                    .isEqualTo("Status: install ok installed");
         }
     }
 }

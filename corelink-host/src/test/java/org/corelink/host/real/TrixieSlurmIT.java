@@ -136,8 +136,9 @@ class TrixieSlurmIT {
         assertThat(SetupLab.expect(3, ws1.tryAs("admin", setup))).contains("a Slurm that setup didn't configure");
         assertThat(ws1.runAs("admin", "corelink setup --yes ws1 ws2 ws3")).doesNotContain("Slurm...");
         for (RealHost host : hosts) {
-            host.run("systemctl stop slurmd slurmctld; pkill slurmstepd || true; rm -r /etc/slurm/* /etc/corelink.conf /var/lib/slurm/*/*"
-                    + " /home/anna/.local || true; mungekey --force; chown munge: /etc/munge/munge.key");
+            host.run("systemctl stop slurmd slurmctld; pkill slurmstepd || true; rm -r /etc/slurm/* /etc/corelink.conf"
+                    + " /var/lib/slurm/*/* /home/anna/.local || true; mungekey --force; chown munge:"
+                    + " /etc/munge/munge.key");
             host.restartCoreLink();
         }
 
@@ -150,6 +151,9 @@ class TrixieSlurmIT {
         ws1.run("install -d -m 777 /home/turns");
         await(() -> assertThat(ws1.rows("free", "node")).hasSize(hosts.size() * StandInGpus.COUNT));
         SlurmGuide.assertUsersTakeTurns(ws1, "/home/turns");
-        assertThat(ws1.runAs("admin", "corelink setup ws1 ws2 ws3").lines().filter(line -> line.endsWith("nothing to do"))).hasSize(3);
+        assertThat(ws1.runAs("admin", "corelink setup ws1 ws2 ws3")
+                        .lines()
+                        .filter(line -> line.endsWith("nothing to do")))
+                .hasSize(3);
     }
 }

@@ -32,7 +32,10 @@ class SetupPlanTest {
                     name, List.of(facts.replace("NAME", name).split(" ", -1)), Instant.ofEpochSecond(1000)));
         }
         return new SetupPlan(
-                nodes, List.of(new PackageFile(Path.of("p.deb"), "0.03.2", "amd64", 35)), "corelink setup ws1 ws2", replacesCa);
+                nodes,
+                List.of(new PackageFile(Path.of("p.deb"), "0.03.2", "amd64", 35)),
+                "corelink setup ws1 ws2",
+                replacesCa);
     }
 
     @ParameterizedTest
@@ -108,7 +111,10 @@ class SetupPlanTest {
         assertThat(plan.problems((_, command) -> command)).isEmpty();
         assertThat(plan.describe(plan.nodes().getFirst(), Optional.empty())).endsWith(firstSteps);
         assertThat(plan.describe(plan.nodes().getLast(), Optional.empty())).isEqualTo(secondSteps);
-        assertThat(plan.warnings((_, command) -> command)).singleElement().asString().contains("browsers will need");
+        assertThat(plan.warnings((_, command) -> command))
+                .singleElement()
+                .asString()
+                .contains("browsers will need");
     }
 
     @ParameterizedTest
@@ -120,7 +126,8 @@ class SetupPlanTest {
         bare               | RUNNING issuer=ws1 PEER                   | would cut off ws7
         """)
     void aNewCaNeverCutsOffAnOnlineNode(String first, String second, String problem) {
-        String peer = "state={\"node\":\"NAME\",\"url\":\"u\",\"peers\":[{\"name\":\"ws7\",\"address\":\"10.0.0.7\",\"joined\":true}]}";
+        String peer =
+                "state={\"node\":\"NAME\",\"url\":\"u\",\"peers\":[{\"name\":\"ws7\",\"address\":\"10.0.0.7\",\"joined\":true}]}";
 
         assertThat(plan(true, first, second.replace("PEER", peer)).problems((_, command) -> command))
                 .singleElement()

@@ -14,9 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SlurmPlanTest {
-    private static final String NODE = "name=NAME;slurm-name=NAME;addresses=10.0.0.N;slurm-candidate=23.11.4-1.2ubuntu5;cgroups=v2;"
-            + "address/ws1=10.0.0.1;address/ws2=10.0.0.2;address/NAME=127.0.1.1;uid/anna=1001;has-gpu-list=yes;queue=builtin;"
-            + "hardware=NodeName=NAME CPUs=32 Boards=1 SocketsPerBoard=1 CoresPerSocket=16 ThreadsPerCore=2 RealMemory=100000;";
+    private static final String NODE =
+            "name=NAME;slurm-name=NAME;addresses=10.0.0.N;slurm-candidate=23.11.4-1.2ubuntu5;cgroups=v2;"
+                + "address/ws1=10.0.0.1;address/ws2=10.0.0.2;address/NAME=127.0.1.1;uid/anna=1001;has-gpu-list=yes;queue=builtin;hardware=NodeName=NAME"
+                + " CPUs=32 Boards=1 SocketsPerBoard=1 CoresPerSocket=16 ThreadsPerCore=2 RealMemory=100000;";
 
     /** Each node has facts that differ from those of a fitting machine without GPUs. */
     private static SlurmPlan plan(String... changes) {
@@ -52,18 +53,26 @@ class SlurmPlanTest {
         other-slurm=/opt/slurm;cgroups=none | setup didn't configure (/opt/slurm)
         """)
     void obstaclesHaveARemedy(String second, String problem) {
-        assertThat(plan("", second).problems((_, command) -> command)).singleElement().asString().contains(problem);
+        assertThat(plan("", second).problems((_, command) -> command))
+                .singleElement()
+                .asString()
+                .contains(problem);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "cgroups=v1", "installed/slurmd=1:23.11.10-1", "uid/ben=1002", "jobs=slurm/1;queue=SLURM"})
+    @ValueSource(
+            strings = {"", "cgroups=v1", "installed/slurmd=1:23.11.10-1", "uid/ben=1002", "jobs=slurm/1;queue=SLURM"})
     void otherNodesCanTakePart(String second) {
-        assertThat(plan("has-slurm-state=yes", second).problems((_, command) -> command)).isEmpty();
+        assertThat(plan("has-slurm-state=yes", second).problems((_, command) -> command))
+                .isEmpty();
     }
 
     @Test
     void eachNodeHasItsOwnGpus() {
-        SlurmPlan plan = plan("", "gpu/dev/nvidia10=NVIDIA GeForce RTX 3090;gpu/dev/nvidia2=NVIDIA A100-SXM4-40GB;gpu/dev/nvidia3=4090 D");
+        SlurmPlan plan = plan(
+                "",
+                "gpu/dev/nvidia10=NVIDIA GeForce RTX 3090;gpu/dev/nvidia2=NVIDIA A100-SXM4-40GB;gpu/dev/nvidia3=4090"
+                        + " D");
 
         assertThat(slurmConf(plan).lines())
                 .contains(
@@ -85,7 +94,8 @@ class SlurmPlanTest {
 
     @Test
     void theAdminsLinesAndUnnamedNodesStayThroughLaterRuns() {
-        String first = "Prolog=/srv/prolog\r\n" + slurmConf(plan("", "", "")) + "killwait = 5\nPartitionName=main Nodes=ws1";
+        String first =
+                "Prolog=/srv/prolog\r\n" + slurmConf(plan("", "", "")) + "killwait = 5\nPartitionName=main Nodes=ws1";
 
         String second = slurmConf(plan(withConfig(first), withConfig("")));
 
@@ -94,7 +104,9 @@ class SlurmPlanTest {
                 .endsWith("killwait = 5\nPartitionName=main Nodes=ws1\n")
                 .contains("NodeName=ws3 ", "FirstJobId=1\n")
                 .doesNotContain("KillWait", "Nodes=ALL");
-        assertThat(slurmConf(plan(withConfig(second) + "hardware=Boards=1 CoresPerSocket=16 ThreadsPerCore=2 RealMemory=99900", "")))
+        assertThat(slurmConf(plan(
+                        withConfig(second) + "hardware=Boards=1 CoresPerSocket=16 ThreadsPerCore=2 RealMemory=99900",
+                        "")))
                 .isEqualTo(second);
     }
 
@@ -104,16 +116,24 @@ class SlurmPlanTest {
 
         assertThat(plan.source().target()).isEqualTo("ws2");
         assertThat(slurmConf(plan)).contains("SlurmctldHost=ws1", "FirstJobId=1000001", "KillWait=5");
-        assertThat(plan.problems((_, command) -> command)).singleElement().asString().contains("slurm/7");
+        assertThat(plan.problems((_, command) -> command))
+                .singleElement()
+                .asString()
+                .contains("slurm/7");
     }
 
     @Test
     void theControllerOnlyMovesOnRequestAndNeverBack() {
         String lab = slurmConf(plan("", ""));
-        String moved = lab.replace("SlurmctldHost=ws1", "SlurmctldHost=ws2").replace("FirstJobId=1", "FirstJobId=1000001");
+        String moved =
+                lab.replace("SlurmctldHost=ws1", "SlurmctldHost=ws2").replace("FirstJobId=1", "FirstJobId=1000001");
 
         assertThat(plan(withConfig(lab), "").unaskedMove()).isEmpty();
-        assertThat(plan(withConfig(lab.replace("Host=ws1", "Host=ws7"))).unaskedMove()).get().asString().endsWith("--queue slurm");
-        assertThat(plan(withConfig(lab), withConfig(moved)).controller().target()).isEqualTo("ws2");
+        assertThat(plan(withConfig(lab.replace("Host=ws1", "Host=ws7"))).unaskedMove())
+                .get()
+                .asString()
+                .endsWith("--queue slurm");
+        assertThat(plan(withConfig(lab), withConfig(moved)).controller().target())
+                .isEqualTo("ws2");
     }
 }

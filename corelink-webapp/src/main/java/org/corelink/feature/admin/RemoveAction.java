@@ -38,7 +38,8 @@ public record RemoveAction(Console console, Caller caller, CommandArguments argu
             return removeHere(word).reply();
         }
         ClusterView view = console.view();
-        if (word.matches("(?:[\\w.-]++/)?[0-9]++") && view.nodes().stream().noneMatch(node -> node.name().equals(word))) {
+        if (word.matches("(?:[\\w.-]++/)?[0-9]++")
+                && view.nodes().stream().noneMatch(node -> node.name().equals(word))) {
             throw CommandException.usage("remove is for retired nodes. To stop that job, run: corelink kill " + word);
         }
         // After a failure, only the other nodes still list it.
@@ -54,14 +55,17 @@ public record RemoveAction(Console console, Caller caller, CommandArguments argu
     private ClientSteps removeHere(String name) throws CommandException {
         String here = console.get(ConsoleFacts.class).node();
         if (!caller.isAdmin()) {
-            throw new CommandException(CommandException.FAILED, "Only an admin of " + here + " can remove a node there.");
+            throw new CommandException(
+                    CommandException.FAILED, "Only an admin of " + here + " can remove a node there.");
         }
         ClusterControl cluster = console.get(ClusterControl.class);
         List<ClusterControl.MemberEntry> listed = cluster.members().stream()
                 .filter(member -> member.name().equalsIgnoreCase(name))
                 .toList();
         if (listed.isEmpty()) {
-            return new ClientSteps().warn(here + " doesn't list a node named " + name + ".").exitCode(CommandException.FAILED);
+            return new ClientSteps()
+                    .warn(here + " doesn't list a node named " + name + ".")
+                    .exitCode(CommandException.FAILED);
         }
         for (ClusterControl.MemberEntry node : listed) {
             if (node.state() == MemberState.ONLINE || node.state() == MemberState.SUSPECT) {
@@ -71,10 +75,12 @@ public record RemoveAction(Console console, Caller caller, CommandArguments argu
             if (!cluster.remove(node)) {
                 throw new CommandException(
                         CommandException.FAILED,
-                        here + ": " + name + " was seen within the last minute and may come back. Try again in a minute.");
+                        here + ": " + name
+                                + " was seen within the last minute and may come back. Try again in a minute.");
             }
         }
-        console.get(AuditLog.class).record(AuditEvent.of(SYNTAX.verb(), "", caller.person()).with("node", name));
+        console.get(AuditLog.class)
+                .record(AuditEvent.of(SYNTAX.verb(), "", caller.person()).with("node", name));
         return new ClientSteps().print(List.of(here + ": Removed " + name + "."));
     }
 }

@@ -15,12 +15,18 @@ import org.corelink.ui.terminal.LocalRequest;
 @Impure
 public record JobIdCommands(JobTracker tracker, Optional<JobRecorder> recorder) {
     public List<LocalCommand> all() {
-        return List.of(LocalCommand.forViewers("last-job-id", this::last), LocalCommand.forViewers("skip-job-ids", this::skip));
+        return List.of(
+                LocalCommand.forViewers("last-job-id", this::last),
+                LocalCommand.forViewers("skip-job-ids", this::skip));
     }
 
     /** Prints the highest number that a node of this name has used, or 0. */
     private LocalReply last(LocalRequest request) {
-        long last = tracker.records(Instant.EPOCH, part -> !part.isOnlyInSlurm() && request.arguments().contains(part.host())).stream()
+        long last = tracker
+                .records(
+                        Instant.EPOCH,
+                        part -> !part.isOnlyInSlurm() && request.arguments().contains(part.host()))
+                .stream()
                 .mapToLong(part -> part.record().number())
                 .max()
                 .orElse(0);
@@ -30,7 +36,8 @@ public record JobIdCommands(JobTracker tracker, Optional<JobRecorder> recorder) 
     private LocalReply skip(LocalRequest request) {
         String number = String.join(" ", request.arguments());
         if (!request.caller().isRoot() || !number.matches("[0-9]{1,9}")) {
-            return LocalReply.failure(CommandException.FAILED, "Only root can skip job IDs, up to a number with nine digits.");
+            return LocalReply.failure(
+                    CommandException.FAILED, "Only root can skip job IDs, up to a number with nine digits.");
         }
         recorder.ifPresent(found -> found.skipNumbersTo(Long.parseLong(number)));
         return recorder.map(JobRecorder::write).orElse(true)

@@ -140,7 +140,8 @@ public final class Reserving implements Feature {
                                 runs,
                                 recorder.orElseThrow(),
                                 accounts,
-                                new SlurmService(listing, jobs, recorder.orElseThrow(), runs.messages(), takesTurnsInSlurm),
+                                new SlurmService(
+                                        listing, jobs, recorder.orElseThrow(), runs.messages(), takesTurnsInSlurm),
                                 new SweepIds((since, filter) ->
                                         console.get(JobTracker.class).records(since, filter)))
                         .commands())
@@ -194,7 +195,13 @@ public final class Reserving implements Feature {
                 tracker::onSentElsewhere,
                 engine);
         LocalCommand queueEngine = LocalCommand.forAnyone("queue-engine", _ -> LocalReply.ok(engine.name()));
-        return Stream.of(reserving, placement.commands().stream(), Stream.of(queueEngine, LocalCommand.forViewers("gpu-devices", _ -> GpuDevices.describe(console.view()))), new JobIdCommands(tracker, recorder).all().stream())
+        return Stream.of(
+                        reserving,
+                        placement.commands().stream(),
+                        Stream.of(
+                                queueEngine,
+                                LocalCommand.forViewers("gpu-devices", _ -> GpuDevices.describe(console.view()))),
+                        new JobIdCommands(tracker, recorder).all().stream())
                 .flatMap(commands -> commands)
                 .toList();
     }

@@ -49,9 +49,12 @@ record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArgument
         List<HeldGpus> matching = matching(node.map(List::of).orElse(desk.view().nodes()), gpus);
         Optional<String> other = arguments.get(ReservationSyntax.USER);
         if (other.isPresent()) {
-            List<HeldGpus> theirs = matching.stream().filter(held -> held.user().equals(other.get())).toList();
+            List<HeldGpus> theirs = matching.stream()
+                    .filter(held -> held.user().equals(other.get()))
+                    .toList();
             if (theirs.isEmpty()) {
-                throw new CommandException(CommandException.FAILED, other.get() + " has no reservations that this node knows of.");
+                throw new CommandException(
+                        CommandException.FAILED, other.get() + " has no reservations that this node knows of.");
             }
             return release(theirs);
         }

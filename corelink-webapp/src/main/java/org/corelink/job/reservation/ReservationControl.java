@@ -6,7 +6,7 @@ import org.corelink.gossip.NodeId;
 @FunctionalInterface
 public interface ReservationControl {
     /**
-     * Brings a request to its node, and waits for the answer: at most {@link ReservationExchange#PATIENCE}.
+     * Brings a request to its node, and waits up to 25 seconds for the response.
      *
      * @param address of the person's computer, for the audit log
      */

@@ -128,7 +128,8 @@ public final class ReservationSyntax {
                     "corelink reserve --node ws3 --gpu 0,1 --for 2h --note 'paper deadline'",
                     "corelink reserve -n 4 --search h100 --from 20:00 --until 8:00"));
 
-    static final Option USER = Option.value("--user", "NAME", "Release all of this user's reservations, as an operator.");
+    static final Option USER =
+            Option.value("--user", "NAME", "Release all of this user's reservations, as an operator.");
 
     public static final CommandSyntax RELEASE = new CommandSyntax(
             "release",

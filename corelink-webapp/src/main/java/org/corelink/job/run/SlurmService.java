@@ -25,7 +25,11 @@ import org.corelink.ui.terminal.LocalConnection;
 /** The server's part in jobs that Slurm runs. It says where they may go, and records them when they start. The client calls Slurm itself. */
 @Impure
 public record SlurmService(
-        SlurmListing slurm, AllocationWatch allocations, JobRecorder recorder, RunMessages messages, boolean takesTurns) {
+        SlurmListing slurm,
+        AllocationWatch allocations,
+        JobRecorder recorder,
+        RunMessages messages,
+        boolean takesTurns) {
     /** The fields that {@code run} and {@code submit} have for Slurm. */
     static final String FIELDS = "node allocation";
 
@@ -78,7 +82,8 @@ public record SlurmService(
                 question.count(),
                 search,
                 !question.search().isBlank());
-        connection.send((takesTurns ? "turns\n" : "") + QueueProtocol.line("slurm " + target.describe(message.text("node")) + " " + job.name()));
+        connection.send((takesTurns ? "turns\n" : "")
+                + QueueProtocol.line("slurm " + target.describe(message.text("node")) + " " + job.name()));
         return true;
     }
 

@@ -28,11 +28,14 @@ public final class GpuDevices {
         List<Gpu> gpus = self.get().gpus();
         if (self.get().hasGpuTrouble() && (!gpus.isEmpty() || Files.exists(Path.of("/proc/driver/nvidia")))) {
             return LocalReply.failure(
-                    CommandException.FAILED, "Its GPUs can't be read (" + self.get().gpuProblem() + "). Fix the driver first.");
+                    CommandException.FAILED,
+                    "Its GPUs can't be read (" + self.get().gpuProblem() + "). Fix the driver first.");
         }
         List<String> lines = new ArrayList<>();
         new DeviceNodes(Path.of("/")).byFile(gpus).forEach((file, gpu) -> {
-            if (file.startsWith(DeviceNodes.NVIDIA) && Files.exists(Path.of(file)) && !gpu.inventory().mig().isEnabled()) {
+            if (file.startsWith(DeviceNodes.NVIDIA)
+                    && Files.exists(Path.of(file))
+                    && !gpu.inventory().mig().isEnabled()) {
                 lines.add(file + " " + gpu.model());
             }
         });

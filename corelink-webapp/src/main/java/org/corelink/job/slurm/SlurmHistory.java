@@ -46,9 +46,18 @@ record SlurmHistory(Map<String, SlurmRow> rows, Map<String, SlurmRow> submitted,
         if (kind.equals("start") && start.matches()) {
             // Slurm's numbers start again if its state is deleted.
             reruns.remove(id);
-            rows.put(id, row(id, user, start, start.group(2), new SlurmStatus("FAILED", start.group(5), time, time, null, null)));
+            rows.put(
+                    id,
+                    row(
+                            id,
+                            user,
+                            start,
+                            start.group(2),
+                            new SlurmStatus("FAILED", start.group(5), time, time, null, null)));
         } else if (kind.equals("submit") && start.matches()) {
-            submitted.put(id, row(id, user, start, "", new SlurmStatus(NEVER_STARTED, start.group(5), time, null, time, null)));
+            submitted.put(
+                    id,
+                    row(id, user, start, "", new SlurmStatus(NEVER_STARTED, start.group(5), time, null, time, null)));
         } else if (kind.equals("rerun")) {
             reruns.put(id, PrintableText.clean(details, MAX_ID));
         } else if (kind.equals("stop") && row != null) {
@@ -66,7 +75,14 @@ record SlurmHistory(Map<String, SlurmRow> rows, Map<String, SlurmRow> submitted,
 
     private static SlurmRow row(String id, String user, Matcher job, String node, SlurmStatus status) {
         return new SlurmRow(
-                id, user, Integer.parseInt(job.group(1)), node, "", SlurmLookup.COMMENT + job.group(4), SlurmLookup.SWEEP + job.group(3), status);
+                id,
+                user,
+                Integer.parseInt(job.group(1)),
+                node,
+                "",
+                SlurmLookup.COMMENT + job.group(4),
+                SlurmLookup.SWEEP + job.group(3),
+                status);
     }
 
     private void end(SlurmRow row, String state, Instant time, @Nullable ExitReason exit) {

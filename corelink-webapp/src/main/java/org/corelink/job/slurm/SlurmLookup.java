@@ -99,7 +99,9 @@ public final class SlurmLookup {
         isPresent = listing.isPresent(view);
         hasAllRecords = view.nodes().stream()
                 .filter(node -> !node.self())
-                .allMatch(node -> reader.onlyNode == null && node.isAlive() && RecordHead.of(node).isPresent());
+                .allMatch(node -> reader.onlyNode == null
+                        && node.isAlive()
+                        && RecordHead.of(node).isPresent());
         this.source = isPresent ? source : () -> Snapshot.NONE;
     }
 
@@ -270,7 +272,8 @@ public final class SlurmLookup {
 
     /** The rows that a list of jobs gets besides its records. Without {@code queue = slurm}, those are only CoreLink's own jobs. */
     public List<Unrecorded> unrecorded() {
-        Stream<SlurmRow> forgotten = Stream.concat(history.rows().keySet().stream(), history.submitted().keySet().stream())
+        Stream<SlurmRow> forgotten = Stream.concat(
+                        history.rows().keySet().stream(), history.submitted().keySet().stream())
                 .filter(id -> !rows().containsKey(id))
                 .flatMap(id -> remembered(id).stream());
         return unrecorded(Stream.concat(rows().values().stream(), forgotten)

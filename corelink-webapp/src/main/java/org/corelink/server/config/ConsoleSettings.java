@@ -102,8 +102,8 @@ public record ConsoleSettings(
                 name = "--slurm-turns",
                 value = "CHOICE",
                 standard = "no",
-                description = "With Slurm, let users take turns by giving their detached jobs a nice value: yes or no (default:"
-                        + " ${DEFAULT-VALUE}). Only for a Slurm with PriorityType=priority/basic.")
+                description = "With Slurm, let users take turns by giving their detached jobs a nice value: yes or no"
+                        + " (default: ${DEFAULT-VALUE}). Only for a Slurm with PriorityType=priority/basic.")
         boolean slurmTurns,
 
         @ConsoleOption(

@@ -20,7 +20,8 @@ record EncryptionPlan(EncryptionStatus status) {
         if (status.caNode().isPresent()) {
             String node = status.caNode().get();
             return Optional.of("Only the CA node, " + node + ", can add nodes. Open Admin > Nodes on " + node
-                    + ", or run 'corelink invite' there. If that node is lost, run 'corelink setup --new-ca' with the names of all nodes.");
+                    + ", or run 'corelink invite' there. If that node is lost, run 'corelink setup --new-ca'"
+                    + " with the names of all nodes.");
         }
         if (status.fixedMode().equals(Optional.of(Mode.OPEN))) {
             return Optional.of("This node can't invite others while it runs with --gossip unencrypted.");
