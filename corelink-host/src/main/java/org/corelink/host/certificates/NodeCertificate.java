@@ -64,7 +64,8 @@ public record NodeCertificate(
     private static @Nullable String reminder(
             X509Certificate certificate, X509Certificate ca, String issuer, Instant now) {
         String renewal = " It renews automatically while CoreLink is running both here and on " + issuer
-                + ". To see why it hasn't, run 'corelink regen-cert'." + CertificateValidation.IF_CA_IS_LOST;
+                + " (with a container, 'corelink agent'). To see why it hasn't, run 'corelink regen-cert'."
+                + CertificateValidation.IF_CA_IS_LOST;
         Instant end = certificate.getNotAfter().toInstant();
         if (now.isAfter(end)) {
             return "This node's certificate expired at " + end + ", so browsers show a warning." + renewal;

@@ -17,12 +17,12 @@ record UfwRules(List<Rule> rules, boolean isOpenByDefault) implements Firewall {
 
     /** An address of this node, ports, an application profile and an interface. Each can be missing. */
     private static final Pattern TARGET = Pattern.compile(
-            "(?:Anywhere|(?<address>\\d++\\.[\\d./]*\\d))? ?(?<ports>[\\d,:]++)?(?:/(?<protocol>\\w++))?"
-                    + "(?: \\(.*\\))?(?: on (?<device>\\S++))?");
+            "(?:Anywhere|(?<address>\\d{1,3}\\.[\\d./]{0,15}\\d))? ?(?<ports>[\\d,:]{1,100}+)?(?:/(?<protocol>\\w++))?"
+                    + "(?: \\(.{1,100}\\))?(?: on (?<device>\\S++))?");
 
     private static final Pattern SOURCE =
             Pattern.compile("(?:Anywhere|(\\d++\\.[\\d./]*\\d))(?:/(\\w++))?(?: ++\\(log[^)]*+\\))?");
-    private static final Pattern IPV6 = Pattern.compile("\\(v6\\)|::|(?:\\p{XDigit}++:){7}");
+    private static final Pattern IPV6 = Pattern.compile("\\(v6\\)|::|(?:\\p{XDigit}{1,4}:){7}");
 
     record Rule(String target, String action, String source) {}
 

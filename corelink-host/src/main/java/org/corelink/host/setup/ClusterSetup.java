@@ -303,7 +303,7 @@ public final class ClusterSetup {
                     invitation.requiredText("token"),
                     address,
                     "--ca-hash=" + invitation.requiredText("caHash"),
-                    "--ca-server=" + address.replaceFirst("[0-9]++$", "") + caPort,
+                    "--ca-server=" + address.substring(0, address.lastIndexOf(':') + 1) + caPort,
                     "--merge");
             if (reply.hasCode(0)) {
                 return;

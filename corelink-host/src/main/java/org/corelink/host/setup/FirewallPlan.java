@@ -13,7 +13,7 @@ import org.corelink.shared.text.AddressRange;
 
 /** What each node's firewall keeps from the other nodes and from browsers. Setup only stops for a port that it needs itself. */
 record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode, boolean hasSlurm) {
-    private static final Pattern NETWORK = Pattern.compile("(\\S+)=([0-9.]++/[0-9]{1,2})");
+    private static final Pattern NETWORK = Pattern.compile("([^\\s=]{1,15})=([0-9.]{7,15}/[0-9]{1,2})");
     private static final Pattern GUEST_DEVICE =
             Pattern.compile("docker|br-\\p{XDigit}{12}|virbr|podman|cni|lx[cd]|flannel");
 

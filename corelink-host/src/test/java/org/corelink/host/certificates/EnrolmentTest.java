@@ -101,10 +101,10 @@ class EnrolmentTest {
         beta(Duration.ZERO).enrolment(BETA).adopt("alpha", read(keys, wanted));
         assertThat(beta(Duration.ofDays(59)).ensure(BETA).reminder()).isNull();
         assertThat(beta(Duration.ofDays(61)).ensure(BETA).reminder())
-                .contains("expires at", "corelink agent", "'corelink invite' on alpha");
+                .contains("expires at", "corelink agent", "on alpha", "setup --new-ca");
         assertThat(beta(Duration.ofDays(91)).ensure(BETA).reminder())
                 .as("the node starts nevertheless")
-                .contains("expired at", "'corelink invite' on alpha");
+                .contains("expired at", "on alpha", "setup --new-ca");
         assertThatExceptionOfType(StoreException.class)
                 .isThrownBy(() -> beta(Duration.ZERO).reissue(BETA))
                 .withMessageContainingAll("issued by alpha's CA", "run 'corelink invite' on alpha");

@@ -300,7 +300,7 @@ class SealedClusterCommandsTest {
         letBetaIn();
         assertThat(rotate(() -> {})).isEqualTo(ExitCode.INCOMPLETE);
         assertThat(present().next()).isPresent();
-        assertThat(terminal.allProblems()).contains("Can't tell whether it's online", "corelink serve");
+        assertThat(terminal.allProblems()).contains("Can't tell whether it's online", "Start it here");
     }
 
     @Test

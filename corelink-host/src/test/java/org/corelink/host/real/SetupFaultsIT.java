@@ -48,6 +48,22 @@ class SetupFaultsIT {
     }
 
     @Test
+    @Order(1)
+    void adviceOnAFullDiskAndARunningServerWorks() throws IOException {
+        lab.ws3.run("mount -t tmpfs -o size=1m small /var/cache");
+        lab.ws3.startService("server", "python3 -m http.server 27104");
+        await(() -> lab.ws3.run(": </dev/tcp/127.0.0.1/27104"));
+
+        String refusal = expect(3, type(lab.ws1, SETUP + "ws3"));
+
+        assertThat(expect(0, type(lab.ws1, after("To see what it has, run:", refusal))))
+                .contains("small");
+        assertThat(expect(0, type(lab.ws1, after("To find its process, run:", refusal))))
+                .contains("python3");
+        lab.ws3.run("umount /var/cache; systemctl stop server");
+    }
+
+    @Test
     @Order(2)
     void sameCommandContinuesAfterEachInterruption() throws IOException {
         String command = SETUP + "--new-cluster ws1 ws2 ws3";

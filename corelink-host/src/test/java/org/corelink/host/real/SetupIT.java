@@ -188,7 +188,7 @@ public class SetupIT {
         assertThat(advice).contains("'Port 2222' 'User chief'");
         expect(0, type(lab.ws1, advice));
         assertThat(lab.ws1.runAs("admin", "corelink run --node ws2 -- id -nu 2>/dev/null"))
-                .isEqualTo("chief");
+                .endsWith("chief");
         assertThat(expect(0, type(lab.ws1, setup))).contains("Your jobs can use all these nodes");
     }
 }

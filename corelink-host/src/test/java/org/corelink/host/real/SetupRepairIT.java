@@ -125,6 +125,8 @@ public class SetupRepairIT {
                 .contains("/login#")
                 .doesNotContain("blocking");
         ws3.run("ufw allow OpenSSH");
+        ws1.run("ufw --force reset; ufw logging off; ufw allow OpenSSH; ufw --force enable");
+        ws1.run(after("for the LAN, run:", ws1.tryAs("root", "corelink check").output()));
         assertThat(ws1.tryAs("root", "corelink check").output()).contains("ufw allows CoreLink");
     }
 
@@ -220,7 +222,8 @@ public class SetupRepairIT {
         interruptAtEach(
                 setup, "Installing", "Starting", "file roles", "Turning on", "Inviting", "Joining", "Turning off");
 
-        assertThat(expect(0, type(ws2, setup))).contains("need the new CA certificate");
+        String steps = after("For the steps, run:", expect(0, type(ws2, setup)));
+        assertThat(expect(0, type(ws2, steps, "", PASSWORD, PASSWORD))).contains("ca.crt");
         assertWorkingLab();
         assertThat(ws2.run("sha256sum </var/lib/corelink/nodes/ws2/current/ca.crt; ls /var/lib/corelink"))
                 .doesNotContain(oldCa)

@@ -25,14 +25,15 @@ public final class GpuDevices {
         if (self.isEmpty()) {
             return LocalReply.failure(CommandException.UNAVAILABLE, "CoreLink hasn't read its GPUs yet. Try again.");
         }
+        DeviceNodes devices = new DeviceNodes(Path.of("/"));
         List<Gpu> gpus = self.get().gpus();
-        if (self.get().hasGpuTrouble() && (!gpus.isEmpty() || Files.exists(Path.of("/proc/driver/nvidia")))) {
+        if (self.get().hasGpuTrouble() && (!gpus.isEmpty() || devices.hasDriver())) {
             return LocalReply.failure(
                     CommandException.FAILED,
                     "Its GPUs can't be read (" + self.get().gpuProblem() + "). Fix the driver first.");
         }
         List<String> lines = new ArrayList<>();
-        new DeviceNodes(Path.of("/")).byFile(gpus).forEach((file, gpu) -> {
+        devices.byFile(gpus).forEach((file, gpu) -> {
             if (file.startsWith(DeviceNodes.NVIDIA)
                     && Files.exists(Path.of(file))
                     && !gpu.inventory().mig().isEnabled()) {

@@ -38,7 +38,7 @@ public record DeviceNodes(Path root) {
     public SortedMap<String, Gpu> byFile(List<Gpu> gpus) {
         SortedMap<String, Gpu> byFile =
                 new TreeMap<>(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
-        boolean isKnown = !ProcFiles.list(cards(), "*").isEmpty();
+        boolean isKnown = hasDriver();
         for (Gpu gpu : gpus) {
             List<String> files = of(gpu);
             files.forEach(file -> byFile.put(file, gpu));
@@ -55,6 +55,11 @@ public record DeviceNodes(Path root) {
                 .results()
                 .map(number -> NVIDIA + number.group(1))
                 .findFirst();
+    }
+
+    /** Whether NVIDIA's kernel module is loaded, and has found a GPU. */
+    public boolean hasDriver() {
+        return !ProcFiles.list(cards(), "*").isEmpty();
     }
 
     private Path cards() {
