@@ -178,7 +178,7 @@ class DocumentedLinesIT {
         List<String> commands = lines().stream()
                 .filter(line -> ADMIN_OUTPUT.containsKey(option(line)))
                 .toList();
-        assertThat(commands).hasSameSizeAs(ADMIN_OUTPUT.keySet());
+        assertThat(commands).extracting(DocumentedLinesIT::option).hasSameElementsAs(ADMIN_OUTPUT.keySet());
         Process console = start("./corelink serve");
         try {
             await("the server", "./corelink nodes | grep -q '1 node: 1 online'");

@@ -18,7 +18,8 @@ class FreshHostBuildIT {
 
     /** One test class is enough to see that {@code ./verify} can run them. */
     private static final String ONE_TEST = """
-        exec /usr/bin/mvn "$@" -pl corelink-gossip -Dtest=RecencyTest -DskipITs
+        case " $* " in *" verify "*) set -- "$@" -pl corelink-gossip -Dtest=RecencyTest -DskipITs ;; esac
+        exec /usr/bin/mvn "$@"
         """;
 
     @TempDir
