@@ -37,6 +37,9 @@ class UserScriptsIT {
     /** This sentence for people now mentions the traceback. */
     private static final String REWORDED = "recipe pipe with JSON: lines.0.jobs.0.detail ";
 
+    /** This step names two jobs, which was a usage error. It now prints both logs. */
+    private static final String SEVERAL_LOGS = "log of a rerun:";
+
     private static List<String> older;
     private static Facts latest;
     private static Facts current;
@@ -60,7 +63,7 @@ class UserScriptsIT {
     /** This also covers 0.03.0, because the later release stands where they differ. */
     @Test
     void scriptsGetWhatTheLatestReleaseGave() {
-        List<String> exceptions = List.of(FOREGROUND_TRY, REWORDED);
+        List<String> exceptions = List.of(FOREGROUND_TRY, REWORDED, SEVERAL_LOGS);
         assertThat(latest.own)
                 .contains(
                         "API search oom: prints zoom",
