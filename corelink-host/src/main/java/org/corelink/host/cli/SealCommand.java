@@ -109,8 +109,9 @@ final class SealCommand extends HostCommand {
         }
         terminal.print(
                 "This node is now the CA node. The former keys are in " + store.replaceCa(context.names()) + ".");
-        terminal.print("Next, run 'corelink invite' here, and paste its command with --merge on each other node."
-                + " Browsers need the new CA certificate: corelink get-ca");
+        terminal.print(
+                "Restart CoreLink. Then run 'corelink invite' here, and paste its command with --merge on each other"
+                        + " node. Browsers need the new CA certificate: corelink get-ca");
         return ExitCode.DONE;
     }
 

@@ -227,8 +227,7 @@ public final class ClusterSetup {
 
     private void createCa(NodeShell shell) throws SetupException, InterruptedException {
         nodes.progress(shell, "Replacing the CA...");
-        shell.require("Can't replace the CA.", "mark_new_ca");
-        shell.require("Can't replace the CA.", "corelink", "encrypt", "--new-ca");
+        shell.require("Can't replace the CA.", "replace_ca");
     }
 
     private void bringUp(NodeFacts node) throws SetupException, InterruptedException {

@@ -196,8 +196,7 @@ public class SetupRepairIT {
     @Test
     @Order(4)
     void aNewCaBringsTheLabBackWithoutABackup() throws IOException {
-        String lastId =
-                ws1.runAs("anna", "id=$(corelink run -d --name lost true); corelink wait $id >/dev/null; echo $id");
+        String lastId = ws1.runAs("anna", "corelink run -d --name lost sleep 600");
         await(() -> assertThat(ws2.run("corelink jobs --all")).contains("lost"));
         String oldCa = ws2.run("sha256sum </var/lib/corelink/nodes/ws2/current/ca.crt");
         lan.destroy(ws1);

@@ -582,10 +582,17 @@ public record JobLookup(
                 : "";
     }
 
-    /** The entries that are queued or running. */
-    static JobList unfinished(JobList list) {
+    /** The entries that are queued or running. A node that was removed or reinstalled will never report its jobs again. */
+    JobList unfinished(JobList list) {
         return list.filter(
-                entry -> entry.status() != null && !entry.status().state().isOver());
+                entry -> entry.status() != null && !entry.status().state().isOver() && !isOnFormerNode(entry));
+    }
+
+    private boolean isOnFormerNode(JobEntry entry) {
+        List<JobId> ids = ids(entry);
+        return !ids.isEmpty()
+                && ids.stream()
+                        .allMatch(id -> !id.isInSlurm() && view.node(id.node()).isEmpty());
     }
 
     /** The jobs that a command acts on. A word that has a hint is refused, because {@code -idle} would select every job. */

@@ -56,7 +56,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
 
     private LocalReply search(List<String> words) throws CommandException, InterruptedException {
         JobList all = jobs.list(JobPeriod.HOUR);
-        JobList matches = JobLookup.unfinished(jobs.search(all, words, Mode.STRICT));
+        JobList matches = jobs.unfinished(jobs.search(all, words, Mode.STRICT));
         JobList found = matches.filter(entry -> !JobLookup.ids(entry).isEmpty()
                 && (jobs.caller().isAdmin() || entry.isOf(jobs.caller().person())));
         int count = found.entries().size();

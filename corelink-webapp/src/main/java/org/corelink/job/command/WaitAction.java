@@ -207,7 +207,7 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
     }
 
     private static List<JobId> active(JobLookup jobs, List<String> words) throws CommandException {
-        return inOrder(JobLookup.unfinished(jobs.search(jobs.list(JobPeriod.HOUR), words, Mode.SCRIPT)));
+        return inOrder(jobs.unfinished(jobs.search(jobs.list(JobPeriod.HOUR), words, Mode.SCRIPT)));
     }
 
     private static List<JobId> inOrder(JobList list) {
