@@ -197,7 +197,8 @@ public class SetupRepairIT {
     @Order(4)
     void aNewCaBringsTheLabBackWithoutABackup() throws IOException {
         String lastId = ws1.runAs("anna", "corelink run -d --name lost sleep 600");
-        await(() -> assertThat(ws2.run("corelink jobs --all")).contains("lost"));
+        await(() ->
+                assertThat(ws2.run("corelink jobs -q name=lost 2>/dev/null")).isEqualTo(lastId));
         String oldCa = ws2.run("sha256sum </var/lib/corelink/nodes/ws2/current/ca.crt");
         lan.destroy(ws1);
         ws1 = lan.bootAgain("ws1", 7);
