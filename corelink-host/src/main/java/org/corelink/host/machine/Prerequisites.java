@@ -165,8 +165,7 @@ public final class Prerequisites {
     /**
      * The requirements of the container.
      *
-     * @param port HTTPS port, 0 = any free one
-     * @param gossipPort UDP port of the cluster; the next port is used too
+     * @param ports whose HTTPS port is 0 for any free one
      * @param gpus whether the container uses GPUs
      * @param anyOs whether a system other than Ubuntu is accepted
      */
