@@ -197,14 +197,14 @@ class SetupFaultsIT {
                 return now.tv_sec;
             }
             """);
-        lab.ws2.write(
-                "/etc/systemd/system/clock.service",
-                "[Service]\n"
-                        + "Type=oneshot\n"
-                        + "RemainAfterExit=yes\n"
-                        + "ExecStart=rm /etc/ld.so.preload\n"
-                        + "[Install]\n"
-                        + "WantedBy=basic.target\n");
+        lab.ws2.write("/etc/systemd/system/clock.service", """
+            [Service]
+            Type=oneshot
+            RemainAfterExit=yes
+            ExecStart=rm /etc/ld.so.preload
+            [Install]
+            WantedBy=basic.target
+            """);
         lab.ws2.write("/etc/systemd/ntp-units.d/10-clock.list", "clock.service\n");
         lab.ws2.run(
                 "gcc -shared -fPIC -o /usr/lib/shift.so shift.c; echo /usr/lib/shift.so >/etc/ld.so.preload; systemctl"
