@@ -17,12 +17,9 @@ import org.corelink.host.certificates.GroupKeyStore;
 import org.corelink.host.certificates.GroupKeyStore.Sealing;
 import org.corelink.host.certificates.HostNames;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
-import org.corelink.host.terminal.LocalClient;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.server.gossip.GossipModes;
-import org.corelink.shared.JsonObject;
 import org.corelink.shared.text.CommandStyle;
-import org.corelink.ui.terminal.LocalReply;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -122,12 +119,9 @@ final class SealCommand extends HostCommand {
             return true;
         }
         Terminal terminal = context.terminal();
-        LocalReply reply = new LocalClient(
-                        context.host().application(), Optional.empty(), Optional.of(context.folder()), terminal)
-                .call(SetupState.COMMAND, List.of());
-        List<String> others = reply.output().startsWith("{")
-                ? SetupState.read(JsonObject.read(reply.output())).otherCluster()
-                : List.of();
+        List<String> others = SetupCommand.askState(context, context.folder())
+                .map(SetupState::otherCluster)
+                .orElse(List.of());
         if (others.isEmpty()) {
             return true;
         }

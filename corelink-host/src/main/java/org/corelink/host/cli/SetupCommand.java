@@ -177,14 +177,22 @@ final class SetupCommand extends HostCommand {
 
     /** Empty unless this machine's service is in an encrypted cluster. */
     private static List<InetAddress> clusterAddresses(CommandContext context) throws IOException, InterruptedException {
-        LocalReply reply = new LocalClient(
-                        context.host().application(), Optional.empty(), Optional.of(SERVICE_DATA), context.terminal())
-                .call(SetupState.COMMAND, List.of());
-        boolean isEncrypted = reply.output().startsWith("{")
-                && SetupState.read(JsonObject.read(reply.output())).mode() != Mode.OPEN;
+        boolean isEncrypted = askState(context, SERVICE_DATA)
+                .filter(state -> state.mode() != Mode.OPEN)
+                .isPresent();
         return isEncrypted
                 ? context.host().attachments().stream().map(Attachment::address).toList()
                 : List.of();
+    }
+
+    /** Empty unless a server with this data directory responds. */
+    static Optional<SetupState> askState(CommandContext context, Path data) throws InterruptedException {
+        LocalReply reply = new LocalClient(
+                        context.host().application(), Optional.empty(), Optional.of(data), context.terminal())
+                .call(SetupState.COMMAND, List.of());
+        return reply.output().startsWith("{")
+                ? Optional.of(SetupState.read(JsonObject.read(reply.output())))
+                : Optional.empty();
     }
 
     private static ExitCode apply(ClusterSetup setup, Terminal terminal) throws InterruptedException {

@@ -71,10 +71,9 @@ record Membership(List<NodeFacts> nodes, boolean replacesCa) {
 
     /** The node that has the CA, or gets it. Empty if it wasn't named. */
     Optional<NodeFacts> caNode() {
-        return nodes.stream()
-                .filter(Membership::hasCa)
-                .findFirst()
-                .or(() -> nodes.stream().findFirst().filter(_ -> replacesCa || isNewCluster()));
+        Optional<NodeFacts> present = nodes.stream().filter(Membership::hasCa).findFirst();
+        boolean getsCa = present.isEmpty() && (replacesCa || isNewCluster());
+        return getsCa ? nodes.stream().findFirst() : present;
     }
 
     /** The nodes of a cluster whose CA is on none of the named nodes. */

@@ -68,10 +68,12 @@ record SettingsPlan(List<NodeFacts> nodes, Map<String, Standing> standings) {
                                 + " so they aren't copied to " + unalerted + ". Set up a channel there to be told if "
                                 + from.target() + " fails."));
         String open = targets(this::isNewWithoutRoles);
+        if (open.isEmpty() || newest(ROLES).isPresent()) {
+            return notes;
+        }
         members()
                 .filter(node -> node.has("role-groups"))
                 .findFirst()
-                .filter(_ -> !open.isEmpty() && newest(ROLES).isEmpty())
                 .ifPresent(from -> notes.add(from.target() + " only lets in the groups "
                         + from.get("role-groups").replace(" ", ", ") + ". Until you create them on " + open
                         + ", every account can sign in there."));

@@ -1,8 +1,10 @@
 package org.corelink.host.setup;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.corelink.shared.Impure;
 
 /** Gives nodes what the lab already has. Passwords only pass through the admin's own logins, and never reach a message. */
@@ -45,30 +47,43 @@ record SettingsTransfer(SetupNodes nodes, SetupPlan plan) {
 
     /** A reinstalled node would start at job 1, although the others still list jobs of that name. */
     void skipUsedJobIds() throws SetupException, InterruptedException {
-        List<NodeFacts> members =
-                plan.nodes().stream().filter(NodeFacts::isMember).toList();
-        for (NodeFacts node :
-                plan.nodes().stream().filter(each -> !each.isMember()).toList()) {
-            long last = 0;
-            for (NodeFacts member : members) {
-                // An earlier release doesn't know the command.
-                NodeShell.Reply reply = nodes.shell(member).call("ask", "last-job-id", node.name());
-                String number = String.join("", reply.lines());
-                if (reply.hasCode(0) && number.matches("[0-9]{1,8}")) {
-                    last = Math.max(last, Long.parseLong(number));
-                }
+        if (plan.nodes().stream().noneMatch(NodeFacts::isMember)) {
+            return;
+        }
+        for (NodeFacts node : plan.nodes()) {
+            if (node.isMember()) {
+                continue;
             }
-            if (last > 0) {
-                NodeShell shell = nodes.shell(node);
-                long skipped = (last / ID_STEP + 1) * ID_STEP;
-                boolean isDone = shell.call("ask", "skip-job-ids", Long.toString(skipped))
-                        .hasCode(0);
-                nodes.progress(
-                        shell,
-                        isDone
-                                ? "Job IDs continue after " + skipped + ", because other nodes still list earlier jobs."
-                                : "Can't skip job IDs, so those up to " + last + " will repeat.");
+            NodeShell shell = nodes.shell(node);
+            OptionalLong last = lastJobId(node);
+            if (last.isEmpty()) {
+                nodes.progress(shell, "No other node could tell its earlier job IDs. If it had any, they will repeat.");
+            } else if (last.getAsLong() > 0) {
+                skipJobIds(shell, last.getAsLong());
             }
         }
+    }
+
+    /** Empty if no member has responded. An earlier release doesn't know the command. */
+    private OptionalLong lastJobId(NodeFacts node) throws SetupException, InterruptedException {
+        List<NodeShell.Reply> replies = nodes.onAll(shell -> shell.call("ask", "last-job-id", node.name()));
+        return IntStream.range(0, replies.size())
+                .filter(index -> plan.nodes().get(index).isMember())
+                .mapToObj(replies::get)
+                .filter(reply -> reply.hasCode(0))
+                .flatMap(reply -> reply.lines().stream())
+                .filter(line -> line.matches("[0-9]{1,8}"))
+                .mapToLong(Long::parseLong)
+                .max();
+    }
+
+    private void skipJobIds(NodeShell shell, long last) throws SetupException, InterruptedException {
+        long skipped = (last / ID_STEP + 1) * ID_STEP;
+        boolean isDone = shell.call("ask", "skip-job-ids", Long.toString(skipped)).hasCode(0);
+        nodes.progress(
+                shell,
+                isDone
+                        ? "Job IDs continue after " + skipped + ", because other nodes still list earlier jobs."
+                        : "Can't skip job IDs, so those up to " + last + " will repeat.");
     }
 }

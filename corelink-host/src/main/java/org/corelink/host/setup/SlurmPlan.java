@@ -71,8 +71,12 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         return new SlurmConfig(nodes, controller(), source(), withoutCgroups);
     }
 
+    boolean isController(NodeFacts node) {
+        return node.target().equals(controller().target());
+    }
+
     List<String> daemons(NodeFacts node) {
-        return node.target().equals(controller().target()) ? List.of("slurmctld", "slurmd") : List.of("slurmd");
+        return isController(node) ? List.of("slurmctld", "slurmd") : List.of("slurmd");
     }
 
     List<String> missingPackages(NodeFacts node) {
@@ -112,7 +116,7 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         boolean isIncomplete = nodes.stream().anyMatch(node -> needsInstallation(node) || !node.has("has-gpu-list"));
         Map<String, String> steps = new LinkedHashMap<>();
         for (NodeFacts node : nodes) {
-            String role = daemons(node).size() > 1 ? " with its controller" : "";
+            String role = isController(node) ? " with its controller" : "";
             if (!node.usesSlurm() || needsInstallation(node)) {
                 steps.put(
                         node.target(),

@@ -15,10 +15,14 @@ import org.corelink.shared.Impure;
 
 /**
  * Carries out a {@link SlurmPlan}. CoreLink only hands its jobs to Slurm once a job has run on each node, so after any failure the built-in
- * queue still works. Without {@code --queue}, it keeps a Slurm of its own in step, and a problem there never stops a repair or an upgrade.
+ * queue still works. Without {@code --queue}, it keeps a Slurm of its own in step. That comes after a repair or an upgrade, and is skipped
+ * if the plan has a problem.
  */
 @Impure
 final class SlurmSetup {
+    private static final String UNKNOWN_QUEUE = "Slurm's controller isn't responding, so it may still have waiting jobs."
+            + " Those won't start, and have to be submitted again.";
+
     private final SetupNodes nodes;
     private final Terminal terminal;
     private final ClusterSetup.Options options;
@@ -66,12 +70,12 @@ final class SlurmSetup {
         }
         SlurmPlan plan = found.get();
         if (goesBack()) {
-            requireNoJobs(plan);
+            boolean isQueueKnown = requireNoJobs(plan);
             return new Preview(
                     leaving(plan).stream()
                             .collect(Collectors.toMap(
                                     NodeFacts::target, _ -> "return to the built-in queue, and stop Slurm")),
-                    List.of());
+                    isQueueKnown ? List.of() : List.of(UNKNOWN_QUEUE));
         }
         List<String> problems = problems(plan);
         if (options.queue().isPresent()) {
@@ -165,7 +169,7 @@ final class SlurmSetup {
             }
         });
         Map<Boolean, List<NodeFacts>> isController = changed.stream()
-                .collect(Collectors.partitioningBy(node -> plan.daemons(node).size() > 1));
+                .collect(Collectors.partitioningBy(plan::isController));
         for (boolean first : List.of(true, false)) {
             nodes.change(Objects.requireNonNull(isController.get(first)), node -> start(node, plan.daemons(node)));
         }
@@ -215,20 +219,23 @@ final class SlurmSetup {
                 .toList();
     }
 
-    private void requireNoJobs(SlurmPlan plan) throws SetupException, InterruptedException {
+    /** Returns false if waiting jobs can't be ruled out. A lab that has lost its controller must still be able to go back. */
+    private boolean requireNoJobs(SlurmPlan plan) throws SetupException, InterruptedException {
         if (leaving(plan).isEmpty()) {
-            return;
+            return true;
         }
         SetupException.requireNone(plan.foreignProblems());
         SetupException.requireNone(plan.unnamedProblem().stream().toList());
-        List<String> jobs = nodes.onAll(shell -> shell.call("list_slurm_jobs").lines()).stream()
-                .flatMap(List::stream)
+        List<NodeShell.Reply> replies = nodes.onAll(shell -> shell.call("list_slurm_jobs"));
+        List<String> jobs = replies.stream()
+                .flatMap(reply -> reply.lines().stream())
                 .distinct()
                 .toList();
         if (!jobs.isEmpty()) {
             throw new SetupException("Slurm still has jobs: " + SlurmPlan.shorten(jobs)
                     + ". Wait for them, or have them killed. To see them, run: corelink jobs");
         }
+        return replies.stream().anyMatch(reply -> reply.hasCode(0));
     }
 
     private void goBack(SlurmPlan plan) throws SetupException, InterruptedException {

@@ -340,10 +340,11 @@ class SlurmSweepIT {
         assertThat(fresh.run("grep -B 1 ^KillWait /etc/slurm/slurm.conf")).isEqualTo("# Ours\nKillWait=45");
         String back =
                 DocumentedCommands.under("slurm.md", "## Go back").getFirst().substring("./".length());
-        assertThat(expect(3, type(ws2, back))).contains("Slurm still has jobs: " + id);
+        assertThat(expect(3, type(ws2, back))).contains("Slurm still has jobs: " + id).doesNotContain("may still");
         ws2.runAs("anna", "corelink kill " + id);
         await(() -> assertThat(ws2.run("squeue --noheader")).isEmpty());
-        expect(0, type(ws2, back));
+        fresh.run("systemctl stop slurmctld");
+        assertThat(expect(0, type(ws2, back))).contains("it may still have waiting jobs");
         for (RealHost host : List.of(fresh, ws2)) {
             assertThat(host.runAs("anna", "corelink wait $(corelink run -d true)"))
                     .startsWith(host.name() + "/");

@@ -63,9 +63,9 @@ public record RemoveAction(Console console, Caller caller, CommandArguments argu
                 .filter(member -> member.name().equalsIgnoreCase(name))
                 .toList();
         if (listed.isEmpty()) {
-            return new ClientSteps()
-                    .warn(here + " doesn't list a node named " + name + ".")
-                    .exitCode(CommandException.FAILED);
+            // Only the caller's own node decides whether the name is a typo.
+            ClientSteps steps = new ClientSteps().warn(here + " doesn't list a node named " + name + ".");
+            return arguments.has(CommandSyntax.FORWARDED) ? steps : steps.exitCode(CommandException.FAILED);
         }
         for (ClusterControl.MemberEntry node : listed) {
             if (node.state() == MemberState.ONLINE || node.state() == MemberState.SUSPECT) {
