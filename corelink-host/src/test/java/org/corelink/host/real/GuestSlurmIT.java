@@ -54,7 +54,10 @@ class GuestSlurmIT {
                     TIMEOUT,
                     () -> assertThat(host.runAs("anna", "corelink logs " + running))
                             .isEqualTo("visible 0,1 devices 2 3"));
-            assertThat(host.runAs("anna", "corelink jobs --long " + running)).contains("gpu1:2,3");
+            await(
+                    TIMEOUT,
+                    () -> assertThat(host.runAs("anna", "corelink jobs --long " + running))
+                            .contains("gpu1:2,3"));
 
             // Slurm saves its state every few seconds.
             host.run("sleep 10; sync");

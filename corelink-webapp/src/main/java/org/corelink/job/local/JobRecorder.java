@@ -448,7 +448,10 @@ public final class JobRecorder implements AutoCloseable {
     }
 
     private void onAllocation(Reservation allocation, Tick now) {
-        boolean isRecorded = slurmJob(allocation.jobId()).isPresent();
+        Optional<OpenJob> recorded = slurmJob(allocation.jobId());
+        recorded.filter(job -> job.labels().user().equals(allocation.user()))
+                .ifPresent(job -> job.identifyGpus(allocation.gpus()));
+        boolean isRecorded = recorded.isPresent();
         if (!isRecorded && stale.contains(allocation.jobId(), now)) {
             return;
         }

@@ -204,6 +204,14 @@ final class OpenJob {
         indexes.forEach(index -> gpus.putIfAbsent(index, GpuUse.unused(index)));
     }
 
+    /** Slurm's controller may have been too slow to name the job's GPUs at its start. */
+    void identifyGpus(List<Integer> indexes) {
+        if (hasUnknownGpus) {
+            indexes.forEach(index -> gpus.putIfAbsent(index, GpuUse.unused(index)));
+            hasUnknownGpus = indexes.isEmpty();
+        }
+    }
+
     /** Takes the name and times from the job's scheduler. */
     void describe(SlurmStatus status) {
         labels = JobName.isGeneric(status.name()) ? labels : labels.withName(status.name());

@@ -487,6 +487,30 @@ class JobRecorderTest {
                 .containsExactly("train.py", "12");
     }
 
+    @ParameterizedTest
+    @CsvSource({"anna, 12, 1", "ben, 12, 0", "anna, 13, 0"})
+    void slurmJobGetsTheGpusThatASlowControllerNamesLater(String user, String id, int expectedCount) {
+        RunRequest request = new RunRequest(
+                node.process(100),
+                "anna",
+                "train.py",
+                1,
+                Duration.ZERO,
+                new JobRecord.JobCommand("python train.py", "/home/anna", ""),
+                node.process(99));
+        long number = node.recorder.onStartedInSlurm(
+                request, JobLabels.of(JobLabels.Starter.DETACHED, "anna", "train.py", "12", 1), List.of());
+        pass(2);
+
+        node.allocations.add(Reservation.ofSlurm(List.of(1), user, null, id));
+        pass(2);
+
+        assertThat(node.records())
+                .filteredOn(job -> job.number() == number)
+                .singleElement()
+                .satisfies(job -> assertThat(job.gpus()).hasSize(expectedCount));
+    }
+
     private void allocate(Instant start) {
         node.allocations.add(Reservation.ofSlurm(List.of(1), "anna", null, "12"));
         node.slurm.put("12", new SlurmStatus("RUNNING", "train", START, start, null, null));
