@@ -75,8 +75,9 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         return node.target().equals(controller().target());
     }
 
+    /** In the order in which they start. */
     List<String> daemons(NodeFacts node) {
-        return isController(node) ? List.of("slurmctld", "slurmd") : List.of("slurmd");
+        return isController(node) ? List.of("slurmd", "slurmctld") : List.of("slurmd");
     }
 
     List<String> missingPackages(NodeFacts node) {

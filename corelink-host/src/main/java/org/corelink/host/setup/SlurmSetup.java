@@ -168,11 +168,10 @@ final class SlurmSetup {
                         Base64.getEncoder().encodeToString(content));
             }
         });
-        Map<Boolean, List<NodeFacts>> isController = changed.stream()
-                .collect(Collectors.partitioningBy(plan::isController));
-        for (boolean first : List.of(true, false)) {
-            nodes.change(Objects.requireNonNull(isController.get(first)), node -> start(node, plan.daemons(node)));
-        }
+        // The controller keeps the GPU types that a node first reports to it, so it restarts after all nodes.
+        SetupNodes.Change start = node -> start(node, plan.daemons(node));
+        nodes.change(changed.stream().filter(node -> !plan.isController(node)).toList(), start);
+        nodes.change(changed.stream().filter(plan::isController).toList(), start);
     }
 
     private void start(NodeFacts node, List<String> daemons) throws SetupException, InterruptedException {
