@@ -86,7 +86,7 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
         SlurmFile gres = read(source, GRES);
         return Map.of(
                 SLURM, slurm.withOwnLines(settings(slurm)).text(),
-                GRES, gres.withOwnLines(nodeLines(gres, SlurmConfig::gresLines)).text(),
+                GRES, gres.withOwnLines(nodeLines(gres, this::gresLines)).text(),
                 CGROUP,
                         cgroup.withOwnLines(
                                         usesCgroups()
@@ -152,9 +152,11 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
                 .orElse(0);
         // A few megabytes more or less are no reason to restart Slurm.
         boolean stillFits = former <= memory && former * 10 > memory * 9;
-        String gres = gpuFiles(node).entrySet().stream()
-                .map(type -> "gpu:" + type.getKey() + ":" + type.getValue().size())
-                .collect(Collectors.joining(","));
+        String gres = hasTypes(node)
+                ? gpuFiles(node).entrySet().stream()
+                        .map(type -> "gpu:" + type.getKey() + ":" + type.getValue().size())
+                        .collect(Collectors.joining(","))
+                : "gpu:" + gpuCount(node);
         return "NodeName=" + name(node)
                 + TOPOLOGY.stream()
                         .map(key -> " " + key + "=" + number(hardware, key))
@@ -163,11 +165,21 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
                 + (gres.isEmpty() ? "" : " Gres=" + gres);
     }
 
-    /** In the order of the devices, which is how Slurm numbers them. Without the flag, jobs would also get AMD's variables. */
-    private static List<String> gresLines(NodeFacts node) {
+    /**
+     * Slurm numbers a node's GPUs type by type. Without cgroups, a job gets those numbers as they are, so types that alternate between the
+     * devices would send it to the wrong GPU.
+     */
+    private boolean hasTypes(NodeFacts node) {
+        List<Integer> byType = gpuFiles(node).values().stream().flatMap(List::stream).toList();
+        return usesCgroups() || byType.equals(devices(node));
+    }
+
+    /** Without the flag, jobs would also get AMD's variables. */
+    private List<String> gresLines(NodeFacts node) {
+        boolean hasTypes = hasTypes(node);
         return devices(node).stream()
-                .map(device -> "NodeName=%s Name=gpu Type=%s File=/dev/nvidia%d Flags=nvidia_gpu_env"
-                        .formatted(name(node), type(node.get(GPU + device)), device))
+                .map(device -> "NodeName=%s Name=gpu%s File=/dev/nvidia%d Flags=nvidia_gpu_env"
+                        .formatted(name(node), hasTypes ? " Type=" + type(node.get(GPU + device)) : "", device))
                 .toList();
     }
 
@@ -201,7 +213,7 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
     }
 
     private static long gpus(String line) {
-        return Pattern.compile("gpu:\\w++:([0-9]{1,3})")
+        return Pattern.compile("gpu:(?:\\w++:)?([0-9]{1,3})")
                 .matcher(line)
                 .results()
                 .mapToLong(gres -> Long.parseLong(gres.group(1)))

@@ -78,7 +78,7 @@ final class GuestHost implements HostShell, AutoCloseable {
                 ? "unshare --net --pid --fork --mount-proc=root/proc chroot root sh -c"
                 : "ssh -F none -i root/etc/ssh/test-key -o BatchMode=yes -o LogLevel=ERROR -o ConnectTimeout=60 -o"
                       + " ServerAliveInterval=10 -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=known-hosts"
-                      + " -o KexAlgorithms=curve25519-sha256 root@"
+                      + " -o ServerAliveCountMax=18 -o KexAlgorithms=curve25519-sha256 root@"
                         + ADDRESS;
         return List.of(
                 "env",

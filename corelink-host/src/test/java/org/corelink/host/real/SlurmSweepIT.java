@@ -306,8 +306,10 @@ class SlurmSweepIT {
         assertThat(ws4.run("sinfo --noheader --Node --format='%N %T %60G'; scontrol show config | grep KillWait"))
                 .contains("ws3 idle gpu:h100_80gb_hbm3:3,gpu:rtx_3090:1", "ws4 idle (null)", "= 45 sec");
         assertThat(ws4.runAs("anna", "cd /; corelink run -- hostname")).matches("ws[123]");
-        assertThat(ws1.run("srun --gres=gpu:rtx_3090:1 printenv SLURMD_NODENAME SLURM_STEP_GPUS"))
-                .isEqualTo("ws3\n1");
+        assertThat(ws1.run("""
+            srun --gres=gpu:rtx_3090:1 sh -c 'hostname
+                for file in /dev/nvidia?; do cat $file 2>&1 | grep -q "not permitted" || echo $file; done'
+            """)).isEqualTo("ws3\n/dev/nvidia1");
         assertThat(expect(0, type(ws1, "corelink setup ws2"))).contains("nothing to do");
         lan.destroy(ws4);
     }

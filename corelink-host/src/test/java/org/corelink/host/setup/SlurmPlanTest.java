@@ -85,6 +85,24 @@ class SlurmPlanTest {
                 .doesNotContain("ws1");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true  | A40 | T4  | gpu:3
+        true  | A40 | A40 | gpu:t4:1,gpu:a40:2
+        true  | T4  | A40 | gpu:t4:2,gpu:a40:1
+        false | A40 | T4  | gpu:t4:2,gpu:a40:1
+        """)
+    void withoutCgroupsSlurmsNumbersAreThoseOfTheDevices(
+            boolean withoutCgroups, String second, String third, String gres) {
+        SlurmPlan found = plan("gpu/dev/nvidia0=T4;gpu/dev/nvidia1=" + second + ";gpu/dev/nvidia2=" + third);
+        SlurmPlan plan = new SlurmPlan(found.nodes(), found.command(), withoutCgroups);
+
+        assertThat(slurmConf(plan)).contains(" Gres=" + gres + "\n", "DefCpuPerGPU=10");
+        assertThat(Objects.requireNonNull(plan.config().files().get(SlurmConfig.GRES))
+                        .contains("Type="))
+                .isEqualTo(gres.contains(","));
+    }
+
     @Test
     void aNodeWithFewerCoresThanGpusCanUseThemAll() {
         SlurmPlan plan = plan("hardware=CoresPerSocket=1;gpu/dev/nvidia0=T4;gpu/dev/nvidia1=T4");
