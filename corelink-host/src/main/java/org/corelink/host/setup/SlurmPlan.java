@@ -132,8 +132,8 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (nodes.stream().noneMatch(NodeFacts::usesSlurm)) {
-            notes.add("With Slurm, a waiting job of --node any starts on whichever node gets free, and users still take"
-                    + " turns. You lose reserve, run --for and --share, and snapshots no longer travel to nodes"
+            notes.add("With Slurm, a waiting job of --node any starts on whichever node gets free, and users of run -d still"
+                    + " take turns. You lose reserve, run --for and --share, and snapshots no longer travel to nodes"
                     + " without a shared directory.");
         }
         if (config().hasLostState()) {
@@ -156,6 +156,11 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
             return foreign;
         }
         List<String> problems = new ArrayList<>();
+        // The other nodes' files are replaced anyway.
+        if (source().has("slurm-error")) {
+            problems.add(source().target() + ": " + source().get("slurm-error")
+                    + ". Correct that line now, because jobs that Slurm starts there fail until you do.");
+        }
         for (NodeFacts node : nodes) {
             UnaryOperator<String> there = line -> onNode.apply(node, line);
             Stream.of(releaseProblem(node, there), cgroupProblem(node), nameProblem(node, there), gpuProblem(node))

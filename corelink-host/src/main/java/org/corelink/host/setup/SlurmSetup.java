@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -20,6 +22,7 @@ import org.corelink.shared.Impure;
  */
 @Impure
 final class SlurmSetup {
+    private static final Pattern DRAINED_NODE = Pattern.compile("([\\w.-]++) (.*+)");
     private static final String UNKNOWN_QUEUE = "Slurm's controller isn't responding, so it may still have waiting jobs."
             + " Those won't start, and have to be submitted again.";
 
@@ -122,7 +125,20 @@ final class SlurmSetup {
         }
         terminal.print("Slurm runs the jobs, with its controller on " + SlurmConfig.name(plan.controller())
                 + ". With --node any, they start on whichever node gets free.");
+        printDrainedNodes(nodes.shell(plan.controller()));
         return true;
+    }
+
+    /** Somebody may have drained them on purpose, so they stay as they are. */
+    private void printDrainedNodes(NodeShell controller) throws SetupException, InterruptedException {
+        for (String line : controller.call("list_drained_nodes").lines()) {
+            Matcher drained = DRAINED_NODE.matcher(line);
+            if (drained.matches()) {
+                terminal.print(drained.group(1) + " is drained in Slurm (" + drained.group(2)
+                        + "), so it gets no jobs. To resume it, run: "
+                        + controller.commandLine("sudo scontrol update NodeName=" + drained.group(1) + " State=RESUME"));
+            }
+        }
     }
 
     private void install(NodeFacts node, List<String> packages) throws SetupException, InterruptedException {

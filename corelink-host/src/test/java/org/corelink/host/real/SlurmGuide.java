@@ -87,7 +87,9 @@ final class SlurmGuide {
                 "cd " + directory + "; corelink run -d --node any %s -- sh -c 'echo %s $(hostname) >>starts; until [ -e"
                         + " all ] || [ -e %2$s ]; do sleep 1; done' 2>/dev/null";
         host.run("install -m 666 /dev/null " + directory + "/starts");
-        host.runAs("anna", submit.formatted("--param i=1..12", "early{i}"));
+        List<String> early = host.runAs("anna", submit.formatted("--param i=1..12", "early{i}"))
+                .lines()
+                .toList();
         await(() -> assertThat(host.run("cat " + directory + "/starts").lines()).hasSize(12));
         host.runAs("anna", submit.formatted("--param i=1..5", "anna{i}"));
         host.runAs("ben", submit.formatted("--param i=1..3", "ben{i}"));
@@ -107,5 +109,27 @@ final class SlurmGuide {
                 .containsExactly("ben1", "urgent", "ben2", "anna1", "ben3", "anna2", "anna3", "anna4", "anna5");
         host.run("touch " + directory + "/all");
         await(() -> assertThat(host.run("squeue --noheader")).isEmpty());
+        assertThat(host.runAs("anna", "corelink logs --json --all --tail 1 sweep:" + early.getFirst()))
+                .containsSubsequence(early.stream().map(id -> id + '"').toList());
+    }
+
+    /** A drained node is named, the manual's check stops a typo, and setup doesn't spread one. */
+    static void assertMistakesAreReported(RealHost controller) throws IOException {
+        String setup = "corelink setup --yes ws1 ws2 ws3";
+        controller.run("scontrol update NodeName=ws2 State=DRAIN 'Reason=Kill task failed'");
+        String output = SetupLab.expect(0, SetupLab.type(controller, setup));
+        assertThat(output).containsOnlyOnce("is drained").contains("ws2 is drained in Slurm (Kill task failed)");
+        SetupLab.expect(0, SetupLab.type(controller, SetupLab.after("To resume it, run:", output)));
+        assertThat(controller.run("sinfo --noheader --states=drain --format=%N")).isEmpty();
+
+        String install = DocumentedCommands.under("slurm.md", "## Keep it in step").getFirst();
+        controller.run("cd /tmp; cp /etc/slurm/slurm.conf .; cp slurm.conf good.conf; echo MaxJobCont=5 >>slurm.conf");
+        assertThat(controller.tryAs("root", "cd /tmp; " + install).output()).contains("MaxJobCont");
+        controller.run("cmp /tmp/good.conf /etc/slurm/slurm.conf; cp /tmp/slurm.conf /etc/slurm");
+        assertThat(SetupLab.expect(5, SetupLab.type(controller, setup)))
+                .contains("ws1: Parse error in file /etc/slurm/slurm.conf", "MaxJobCont")
+                .doesNotContain("Configuring");
+        assertThat(controller.tryAs("anna", "corelink run -d true").output()).contains("Ask an admin to correct");
+        controller.run("cd /tmp; mv good.conf slurm.conf; " + install);
     }
 }

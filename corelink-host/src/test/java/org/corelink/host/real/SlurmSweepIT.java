@@ -293,6 +293,7 @@ class SlurmSweepIT {
     @Order(7)
     void laterRunsKeepSlurmInStep() throws IOException {
         RealHost ws3 = hosts.getLast();
+        SlurmGuide.assertMistakesAreReported(ws1);
         RealHost ws4 = lan.boot("ws4");
         ws4.gpus().set("count", 0);
         prepare(ws4);

@@ -151,6 +151,7 @@ class TrixieSlurmIT {
         ws1.run("install -d -m 777 /home/turns");
         await(() -> assertThat(ws1.rows("free", "node")).hasSize(hosts.size() * StandInGpus.COUNT));
         SlurmGuide.assertUsersTakeTurns(ws1, "/home/turns");
+        SlurmGuide.assertMistakesAreReported(ws1);
         assertThat(ws1.runAs("admin", "corelink setup ws1 ws2 ws3")
                         .lines()
                         .filter(line -> line.endsWith("nothing to do")))

@@ -61,10 +61,18 @@ class SlurmPlanTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "cgroups=v1", "installed/slurmd=1:23.11.10-1", "uid/ben=1002", "jobs=slurm/1;queue=SLURM"})
+            strings = {"", "cgroups=v1", "installed/slurmd=1:23.11.10-1", "uid/ben=1002", "jobs=slurm/1;queue=SLURM", "slurm-error=Parse error"})
     void otherNodesCanTakePart(String second) {
         assertThat(plan("has-slurm-state=yes", second).problems((_, command) -> command))
                 .isEmpty();
+    }
+
+    @Test
+    void aTypoIsNotCopiedToTheOtherNodes() {
+        assertThat(plan("slurm-error=Parse error in line 30", "").problems((_, command) -> command))
+                .singleElement()
+                .asString()
+                .startsWith("ws1: Parse error in line 30. Correct that line");
     }
 
     @Test

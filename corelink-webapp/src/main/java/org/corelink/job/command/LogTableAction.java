@@ -16,6 +16,7 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
@@ -45,13 +46,19 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         if (own.entries().isEmpty()) {
             throw LogsAction.noMatch(jobs, arguments.words());
         }
-        Comparator<JobRecord> bySubmission =
-                Comparator.comparing(JobRecord::submitted).thenComparingLong(JobRecord::number);
+        Comparator<JobRecord> bySubmission = Comparator.comparingLong(LogTableAction::slurmNumber)
+                .thenComparing(JobRecord::submitted)
+                .thenComparingLong(JobRecord::number);
         return table(
                 own.entries().stream()
                         .sorted(Comparator.comparing(LogTableAction::record, bySubmission))
                         .toList(),
                 all);
+    }
+
+    /** A Slurm job's record only begins on its node, so its times don't follow the submissions. 0 for other jobs. */
+    private static long slurmNumber(JobRecord job) {
+        return job.labels().isSlurmJob() ? JobPart.slurmNumber(job.labels().slurmJob()) : 0;
     }
 
     LocalReply ofIds(List<JobId> ids) throws CommandException {
