@@ -158,8 +158,8 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         List<String> problems = new ArrayList<>();
         // The other nodes' files are replaced anyway.
         if (source().has("slurm-error")) {
-            problems.add(source().target() + ": " + source().get("slurm-error")
-                    + ". Correct that line now, because jobs that Slurm starts there fail until you do.");
+            problems.add(source().target() + ": Slurm can't read /etc/slurm/slurm.conf (" + source().get("slurm-error")
+                    + "). Correct it now, because jobs that Slurm starts there fail until you do.");
         }
         for (NodeFacts node : nodes) {
             UnaryOperator<String> there = line -> onNode.apply(node, line);

@@ -127,7 +127,7 @@ final class SlurmGuide {
         assertThat(controller.tryAs("root", "cd /tmp; " + install).output()).contains("MaxJobCont");
         controller.run("cmp /tmp/good.conf /etc/slurm/slurm.conf; cp /tmp/slurm.conf /etc/slurm");
         assertThat(SetupLab.expect(5, SetupLab.type(controller, setup)))
-                .contains("ws1: Parse error in file /etc/slurm/slurm.conf", "MaxJobCont")
+                .contains("ws1: Slurm can't read /etc/slurm/slurm.conf", "MaxJobCont")
                 .doesNotContain("Configuring");
         assertThat(controller.tryAs("anna", "corelink run -d true").output()).contains("Ask an admin to correct");
         controller.run("cd /tmp; mv good.conf slurm.conf; " + install);

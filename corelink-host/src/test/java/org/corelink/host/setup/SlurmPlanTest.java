@@ -72,7 +72,7 @@ class SlurmPlanTest {
         assertThat(plan("slurm-error=Parse error in line 30", "").problems((_, command) -> command))
                 .singleElement()
                 .asString()
-                .startsWith("ws1: Parse error in line 30. Correct that line");
+                .startsWith("ws1: Slurm can't read /etc/slurm/slurm.conf (Parse error in line 30).");
     }
 
     @Test
