@@ -79,7 +79,8 @@ record SettingsTransfer(SetupNodes nodes, SetupPlan plan) {
 
     private void skipJobIds(NodeShell shell, long last) throws SetupException, InterruptedException {
         long skipped = (last / ID_STEP + 1) * ID_STEP;
-        boolean isDone = shell.call("ask", "skip-job-ids", Long.toString(skipped)).hasCode(0);
+        boolean isDone =
+                shell.call("ask", "skip-job-ids", Long.toString(skipped)).hasCode(0);
         nodes.progress(
                 shell,
                 isDone

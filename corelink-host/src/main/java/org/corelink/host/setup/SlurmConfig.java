@@ -154,7 +154,8 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
         boolean stillFits = former <= memory && former * 10 > memory * 9;
         String gres = hasTypes(node)
                 ? gpuFiles(node).entrySet().stream()
-                        .map(type -> "gpu:" + type.getKey() + ":" + type.getValue().size())
+                        .map(type ->
+                                "gpu:" + type.getKey() + ":" + type.getValue().size())
                         .collect(Collectors.joining(","))
                 : "gpu:" + gpuCount(node);
         return "NodeName=" + name(node)
@@ -170,7 +171,8 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
      * devices would send it to the wrong GPU.
      */
     private boolean hasTypes(NodeFacts node) {
-        List<Integer> byType = gpuFiles(node).values().stream().flatMap(List::stream).toList();
+        List<Integer> byType =
+                gpuFiles(node).values().stream().flatMap(List::stream).toList();
         return usesCgroups() || byType.equals(devices(node));
     }
 

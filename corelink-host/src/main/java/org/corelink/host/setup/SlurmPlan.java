@@ -132,9 +132,9 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (nodes.stream().noneMatch(NodeFacts::usesSlurm)) {
-            notes.add("With Slurm, a waiting job of --node any starts on whichever node gets free, and users of run -d still"
-                    + " take turns. You lose reserve, run --for and --share, and snapshots no longer travel to nodes"
-                    + " without a shared directory.");
+            notes.add("With Slurm, a waiting job of --node any starts on whichever node gets free, and users of run -d"
+                    + " still take turns. You lose reserve, run --for and --share, and snapshots no longer travel"
+                    + " to nodes without a shared directory.");
         }
         if (config().hasLostState()) {
             notes.add("The former controller's queue is lost, so its waiting jobs have to be submitted again.");

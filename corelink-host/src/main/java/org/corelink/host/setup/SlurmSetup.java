@@ -23,8 +23,9 @@ import org.corelink.shared.Impure;
 @Impure
 final class SlurmSetup {
     private static final Pattern DRAINED_NODE = Pattern.compile("([\\w.-]++) (.*+)");
-    private static final String UNKNOWN_QUEUE = "Slurm's controller isn't responding, so it may still have waiting jobs."
-            + " Those won't start, and have to be submitted again.";
+    private static final String UNKNOWN_QUEUE =
+            "Slurm's controller isn't responding, so it may still have waiting jobs."
+                    + " Those won't start, and have to be submitted again.";
 
     private final SetupNodes nodes;
     private final Terminal terminal;
@@ -136,7 +137,8 @@ final class SlurmSetup {
             if (drained.matches()) {
                 terminal.print(drained.group(1) + " is drained in Slurm (" + drained.group(2)
                         + "), so it gets no jobs. To resume it, run: "
-                        + controller.commandLine("sudo scontrol update NodeName=" + drained.group(1) + " State=RESUME"));
+                        + controller.commandLine(
+                                "sudo scontrol update NodeName=" + drained.group(1) + " State=RESUME"));
             }
         }
     }

@@ -120,9 +120,11 @@ final class SlurmGuide {
         String output = SetupLab.expect(0, SetupLab.type(controller, setup));
         assertThat(output).containsOnlyOnce("is drained").contains("ws2 is drained in Slurm (Kill task failed)");
         SetupLab.expect(0, SetupLab.type(controller, SetupLab.after("To resume it, run:", output)));
-        assertThat(controller.run("sinfo --noheader --states=drain --format=%N")).isEmpty();
+        assertThat(controller.run("sinfo --noheader --states=drain --format=%N"))
+                .isEmpty();
 
-        String install = DocumentedCommands.under("slurm.md", "## Keep it in step").getFirst();
+        String install =
+                DocumentedCommands.under("slurm.md", "## Keep it in step").getFirst();
         controller.run("cd /tmp; cp /etc/slurm/slurm.conf .; cp slurm.conf good.conf; echo MaxJobCont=5 >>slurm.conf");
         assertThat(controller.tryAs("root", "cd /tmp; " + install).output()).contains("MaxJobCont");
         controller.run("cmp /tmp/good.conf /etc/slurm/slurm.conf; cp /tmp/slurm.conf /etc/slurm");

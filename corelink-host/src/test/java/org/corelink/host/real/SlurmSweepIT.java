@@ -343,7 +343,9 @@ class SlurmSweepIT {
         assertThat(fresh.run("grep -B 1 ^KillWait /etc/slurm/slurm.conf")).isEqualTo("# Ours\nKillWait=45");
         String back =
                 DocumentedCommands.under("slurm.md", "## Go back").getFirst().substring("./".length());
-        assertThat(expect(3, type(ws2, back))).contains("Slurm still has jobs: " + id).doesNotContain("may still");
+        assertThat(expect(3, type(ws2, back)))
+                .contains("Slurm still has jobs: " + id)
+                .doesNotContain("may still");
         ws2.runAs("anna", "corelink kill " + id);
         await(() -> assertThat(ws2.run("squeue --noheader")).isEmpty());
         fresh.run("systemctl stop slurmctld");

@@ -61,7 +61,14 @@ class SlurmPlanTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"", "cgroups=v1", "installed/slurmd=1:23.11.10-1", "uid/ben=1002", "jobs=slurm/1;queue=SLURM", "slurm-error=Parse error"})
+            strings = {
+                "",
+                "cgroups=v1",
+                "installed/slurmd=1:23.11.10-1",
+                "uid/ben=1002",
+                "jobs=slurm/1;queue=SLURM",
+                "slurm-error=Parse error"
+            })
     void otherNodesCanTakePart(String second) {
         assertThat(plan("has-slurm-state=yes", second).problems((_, command) -> command))
                 .isEmpty();
