@@ -96,7 +96,7 @@ public final class InviteServer implements AutoCloseable {
         outcomes.add(new Outcome.Failed(new JoinException("Can't accept connections: " + ErrorText.of(e), e)));
     }
 
-    private void handle(SSLSocket socket) throws IOException {
+    private void handle(SSLSocket socket, Tls.Deadline deadline) throws IOException {
         Tls.acceptProtocols(socket, JoinMessages.WITH_SUPPLEMENT, JoinMessages.CONFIRMING);
         Tls.handshake(socket);
         try {
@@ -104,7 +104,7 @@ public final class InviteServer implements AutoCloseable {
                     socket.getInetAddress(),
                     Tls.binding(socket),
                     JoinMessages.WITH_SUPPLEMENT.equals(socket.getApplicationProtocol()));
-            JoinService.Admitted admitted = service.admit(Tls.receive(socket), connection, clock.instant());
+            JoinService.Admitted admitted = admit(Tls.receive(socket), connection, deadline);
             String address = connection.address().getHostAddress();
             boolean isComplete = deliver(socket, admitted);
             service.finish(admitted, isComplete);
@@ -117,6 +117,17 @@ public final class InviteServer implements AutoCloseable {
         } catch (StoreException e) {
             reject(socket, "The inviting node can't use its CA.");
             outcomes.add(new Outcome.Failed(new JoinException(String.valueOf(e.getMessage()), e)));
+        }
+    }
+
+    /** The time that this node takes to issue certificates doesn't count against the other one. */
+    private JoinService.Admitted admit(byte[] request, JoinService.Connection connection, Tls.Deadline deadline)
+            throws RejectedException, StoreException {
+        deadline.restart(Tls.JOIN_DEADLINE);
+        try {
+            return service.admit(request, connection, clock.instant());
+        } finally {
+            deadline.restart(Tls.DEADLINE);
         }
     }
 

@@ -99,8 +99,9 @@ public final class JoinClient {
             throws JoinException, StoreException {
         try (TaskThread timer = new TaskThread("join-deadline");
                 SSLSocket socket = connect();
-                Tls.Deadline _ = Tls.closeAtDeadline(socket, timer)) {
+                Tls.Deadline deadline = Tls.closeAtDeadline(socket, timer)) {
             Tls.handshake(socket);
+            deadline.restart(Tls.JOIN_DEADLINE);
             boolean isConfirming = !socket.getApplicationProtocol().isEmpty();
             Joined joined = exchange(socket, token, self, keys, isConfirming);
             save(storage, joined);

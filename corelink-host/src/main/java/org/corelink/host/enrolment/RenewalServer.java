@@ -43,7 +43,13 @@ public final class RenewalServer implements AutoCloseable {
         this.rejections = events;
         this.active = ActiveIdentity.of(identity);
         this.listener = TlsListener.open(
-                port, "--ca-port", LIMITS, () -> active.context(), this::handle, events, events::onFailure);
+                port,
+                "--ca-port",
+                LIMITS,
+                () -> active.context(),
+                (socket, _) -> handle(socket),
+                events,
+                events::onFailure);
     }
 
     /** Receives rejections and the failure of the listener. Any thread. */

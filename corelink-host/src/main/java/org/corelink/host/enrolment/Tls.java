@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 final class Tls {
     static final Duration DEADLINE = Duration.ofSeconds(10);
 
+    /** For a join, from the request on. The CA issues one certificate at a time, and many nodes can join together. */
+    static final Duration JOIN_DEADLINE = Duration.ofSeconds(60);
+
     /** More than two certificates with many names, and the keys, need. */
     static final int MAX_BYTES = 32 * 1024;
 
@@ -73,10 +76,32 @@ final class Tls {
 
     /** Closes the socket at the deadline, even during a read or write. */
     static Deadline closeAtDeadline(Closeable socket, TaskThread timer) {
-        return new Deadline(timer.after("closing a slow connection", DEADLINE, () -> close(socket)));
+        return new Deadline(socket, timer);
     }
 
-    record Deadline(Future<?> closing) implements AutoCloseable {
+    /** The time limit of one connection, for the thread that handles it. */
+    static final class Deadline implements AutoCloseable {
+        private final Closeable socket;
+        private final TaskThread timer;
+        private Future<?> closing;
+
+        private Deadline(Closeable socket, TaskThread timer) {
+            this.socket = socket;
+            this.timer = timer;
+            closing = schedule(DEADLINE);
+        }
+
+        /** Replaces the time that is left. */
+        void restart(Duration limit) {
+            if (closing.cancel(false)) {
+                closing = schedule(limit);
+            }
+        }
+
+        private Future<?> schedule(Duration limit) {
+            return timer.after("closing a slow connection", limit, () -> Tls.close(socket));
+        }
+
         boolean isReached() {
             return closing.isDone() && !closing.isCancelled();
         }

@@ -70,7 +70,7 @@ final class TlsListener implements AutoCloseable {
     record Limits(int total, int perAddress) {}
 
     interface ConnectionHandler {
-        void handle(SSLSocket socket) throws IOException;
+        void handle(SSLSocket socket, Tls.Deadline deadline) throws IOException;
     }
 
     /**
@@ -144,7 +144,7 @@ final class TlsListener implements AutoCloseable {
                 deadline) {
             SSLSocket tls = (SSLSocket) context.get().getSocketFactory().createSocket(socket, null, true);
             tls.setUseClientMode(false);
-            handler.handle(tls);
+            handler.handle(tls, deadline);
         } catch (IOException | RuntimeException e) {
             rejections.onRejection(
                     from.getHostAddress(),

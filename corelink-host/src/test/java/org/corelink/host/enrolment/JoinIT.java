@@ -398,6 +398,23 @@ class JoinIT {
         }
     }
 
+    @Test
+    void nodeWaitsForABusyCa() throws Exception {
+        JoinService slow = nodes.service(nodes.invitation(LONG), request -> {
+            try {
+                Thread.sleep(Tls.DEADLINE.plusSeconds(1));
+            } catch (InterruptedException e) {
+                throw new AssertionError(e);
+            }
+            return nodes.enrolment.issue(request);
+        });
+        try (InviteServer busy =
+                InviteServer.open(0, nodes.enrolment.identity(), slow, CLOCK, (_, why) -> refusals.add(why))) {
+            assertThat(join(busy.port()).inviter()).isEqualTo("alpha");
+            assertThat(busy.await(LONG)).contains(new Outcome.Joined("beta", "127.0.0.1"));
+        }
+    }
+
     private static boolean isRefused(Future<JoinClient.Joined> join) {
         try {
             join.get();

@@ -85,11 +85,15 @@ final class TwoNodes {
     }
 
     JoinService service(Invitation invitation) throws StoreException {
+        return service(invitation, enrolment::issue);
+    }
+
+    JoinService service(Invitation invitation, JoinService.Issuer issuer) throws StoreException {
         return new JoinService(
                 invitation,
                 enrolment.rules(ALPHA),
                 () -> new JoinService.Cluster(sealing.keyring(), sealing.mode()),
-                enrolment::issue,
+                issuer,
                 enrolment::issueSupplement);
     }
 
