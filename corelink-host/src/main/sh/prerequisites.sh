@@ -89,9 +89,30 @@ is_foreign_jdk() {
     grep -qsE "^OS_ARCH=\"($other)\"" "$1/release"
 }
 
+# is_newer_jdk DIRECTORY OTHER
+is_newer_jdk() {
+    ! grep -h ^JAVA_VERSION= "$1/release" "$2/release" | tr -d '"' | sort -C -V
+}
+
+# is_outdated DIRECTORY: whether this Java was released more than four months ago, and sets JAVA_RELEASE. Security updates come every three.
+is_outdated() {
+    [[ $("$1/bin/java" -version 2>&1) =~ version\ \"([^\"]+)\"\ ([0-9-]{10}) ]] || return
+    JAVA_RELEASE="${BASH_REMATCH[1]} of ${BASH_REMATCH[2]}"
+    [[ ${BASH_REMATCH[2]} < $(date -d '4 months ago' +%F) ]]
+}
+
+# warn_if_outdated DIRECTORY: for a Java that goes into a package.
+warn_if_outdated() {
+    is_outdated "$1" || return 0
+    say "Warning: the bundled Java, $JAVA_RELEASE, is more than four months old, so it lacks security updates." \
+        "Install the newest one from https://adoptium.net/temurin/releases/?version=$JDK_VERSION, and set JAVA_HOME to it." \
+        "The next build takes it, after a git pull or mvn clean."
+}
+
 # find_jdk [GLIBC]: sets JDK to the folder of one that runs with this glibc, or with the host's, and JDK_GLIBC to what it needs; fails if there is none.
+# It prefers JAVA_HOME, and then the newest.
 find_jdk() {
-    local candidate on_path="" user_home=$HOME glibc
+    local candidate on_path="" user_home=$HOME glibc needed found=
     glibc=${1:-$(host_glibc)} || exit
     if [[ -n ${SUDO_USER:-} ]]; then
         user_home=$(getent passwd "$SUDO_USER" | cut -d: -f6) || user_home=$HOME
@@ -99,12 +120,14 @@ find_jdk() {
     on_path=$(command -v javac) && on_path=$(readlink -f "$on_path") && on_path=${on_path%/bin/javac}
     for candidate in "${JAVA_HOME:-}" /usr/lib/jvm/* /usr/java/* /opt/*jdk* /opt/java/* \
         "$user_home"/.sdkman/candidates/java/* "$user_home"/.jdks/* "$on_path" "$(download_cache)"/jdk-*; do
-        if [[ -n $candidate ]] && is_jdk "$candidate" && JDK_GLIBC=$(needed_glibc "$candidate") && ((JDK_GLIBC <= glibc)); then
-            JDK=$candidate
-            return 0
-        fi
+        { [[ -n $candidate ]] && is_jdk "$candidate"; } || continue
+        [[ ! $found ]] || is_newer_jdk "$candidate" "$found" || continue
+        needed=$(needed_glibc "$candidate")
+        ((needed <= glibc)) || continue
+        found=$candidate JDK=$candidate JDK_GLIBC=$needed
+        [[ $candidate != "${JAVA_HOME:-}" ]] || break
     done
-    return 1
+    [[ $found ]]
 }
 
 # is_network_failure LOG: whether apt or Maven failed because of the network.
@@ -176,7 +199,14 @@ need_jdk() {
 
 # For a runtime that goes to other nodes. Any JDK will do if Temurin can't be downloaded.
 prefer_portable_jdk() {
-    find_jdk "$PORTABLE_GLIBC" && return
+    if find_jdk "$PORTABLE_GLIBC"; then
+        # Nothing else updates a JDK that was downloaded here.
+        if [[ $JDK == "$(download_cache)"/* ]] && is_outdated "$JDK"; then
+            say "looking for an update of Java $JAVA_RELEASE"
+            ! (install_temurin) || find_jdk "$PORTABLE_GLIBC"
+        fi
+        return 0
+    fi
     say "A JDK $JDK_VERSION that also runs on older systems is missing"
     (install_temurin) && find_jdk "$PORTABLE_GLIBC" && return
     need_jdk

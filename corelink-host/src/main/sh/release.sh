@@ -40,6 +40,7 @@ release() (
     cp -r "$work/first/release" "$root/target/.release"
     mv "$root/target/.release" "$root/target/release"
     say "on this architecture, it needs $(describe_glibc "$JDK_GLIBC")"
+    warn_if_outdated "$JDK"
     say "two builds are equal; the release is in $root/target/release"
 )
 

@@ -34,12 +34,13 @@ download_jdk() {
     fi
     begin_download
     for jdk in "$cache/${prefix}jdk-$JDK_VERSION"*; do
-        is_image "$jdk" && exit
+        is_image "$jdk" && ! is_outdated "$jdk" && exit
     done
     set_client "$work/assets" "$JDK_SERVER/v3/assets/latest/$JDK_VERSION/hotspot?architecture=$architecture&image_type=$type&os=linux&vendor=eclipse"
     "${client[@]}" 2>"$work/log" || download_failed
     read_assets "$work/assets" || end "$PREREQUISITE_MISSING" \
         "$JDK_SERVER offers no JDK $JDK_VERSION for Linux on $architecture. $advice"
+    ! is_image "$cache/$prefix$release" || exit 0
     say "downloading Eclipse Temurin $prefix$release, $((size / 1000000)) MB, to $cache"
     fetch_archive "$work/jdk" "$JDK_SERVER/v3/binary/latest/$JDK_VERSION/ga/linux/$architecture/$type/hotspot/normal/eclipse" "$size" "$checksum"
     [[ $type != jdk ]] || "$work/jdk/bin/java" -version 2>"$work/log" || download_failed

@@ -9,6 +9,7 @@ import org.corelink.testing.NeedsPrograms;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Packing and comparing, the parts of {@code release.sh} that need no build. */
@@ -29,6 +30,14 @@ class ReleaseScriptTest {
             for name in x64 aarch64; do
                 echo $name >$1/corelink/runtime/release; pack $1/corelink $1/release/corelink-1+a-linux-$name.tar.gz
             done
+        }
+        """;
+
+    /** The function {@code jdk DIRECTORY VERSION DATE} makes one that only knows its version. */
+    private static final String JDK = """
+        jdk() {
+            mkdir -p $1/bin; echo "JAVA_VERSION=\\"$2\\"" >$1/release
+            echo "echo 'openjdk version \\"$2\\" $(date -d "$3" +%F) LTS' >&2" | tee $1/bin/java >$1/bin/javac; chmod +x $1/bin/*
         }
         """;
 
@@ -81,6 +90,24 @@ class ReleaseScriptTest {
                 .contains("Two builds differ in get-corelink.sh")
                 .endsWith("\n1");
         assertThat(bash("require_equal a/get-corelink.sh a/get-corelink.sh")).isEqualTo("\n0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"130 days ago, true", "115 days ago, false", "today, false"})
+    void javaOfMoreThanFourMonthsGetsAWarning(String release, boolean isOld) throws Exception {
+        String output = bash(JDK + "jdk one 25.0.3 '" + release + "'; warn_if_outdated one");
+        assertThat(output).endsWith("\n0");
+        assertThat(output.contains("25.0.3 of 20")).as(output).isEqualTo(isOld);
+    }
+
+    @Test
+    void newestJdkIsTakenUnlessJavaHomeNamesOne() throws Exception {
+        assertThat(bash(JDK + """
+            HOME=$PWD ROOT=$PWD; unset JAVA_HOME SUDO_USER
+            for version in 25 25.9.9 25.9.10 25.9.2; do jdk .jdks/$version $version today; done
+            find_jdk; echo "${JDK##*/}"
+            JAVA_HOME=$PWD/.jdks/25 find_jdk; echo "${JDK##*/}"
+            """)).isEqualTo("25.9.10\n25\n0");
     }
 
     @Test

@@ -82,6 +82,18 @@ class TemurinIT {
     }
 
     @Test
+    void anOutdatedJdkGetsItsUpdateOnce() throws Exception {
+        assertThat(install(PATH)).endsWith("\n0");
+        Path old = Files.move(cache.resolve(TemurinServer.RELEASE), cache.resolve("jdk-25+36"));
+        String outdated = "#!/bin/sh\necho 'openjdk version \"25\" 2025-09-16'\n";
+        Files.writeString(old.resolve("bin/java"), outdated);
+        assertThat(install(PATH)).contains("downloading").endsWith("\n0");
+
+        Files.writeString(cache.resolve(TemurinServer.RELEASE + "/bin/java"), outdated);
+        assertThat(install(PATH)).doesNotContain("downloading").endsWith("\n0");
+    }
+
+    @Test
     void theCacheFolderCanBeChosen() throws Exception {
         Path chosen = folder.resolve("chosen");
         assertThat(run(Map.of("XDG_CACHE_HOME", chosen.toString()), "bash", "-c", INSTALL))
