@@ -138,9 +138,11 @@ final class NodeShell implements AutoCloseable {
         send("\0" + script + "\0");
     }
 
-    private static String likelyCause(Reply reply, Passwords passwords) {
+    private String likelyCause(Reply reply, Passwords passwords) {
         if (reply.quote().contains("Could not resolve")) {
-            return "That name is unknown. ";
+            return target.equalsIgnoreCase("slurm")
+                    ? "That name is unknown. To set up Slurm, write --queue slurm. "
+                    : "That name is unknown. ";
         }
         if (reply.quote().contains("Connection refused")) {
             return "If a firewall limits SSH, wait 30 seconds. ";

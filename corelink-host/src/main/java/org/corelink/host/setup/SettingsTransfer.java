@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.corelink.shared.Impure;
 
 /** Gives nodes what the lab already has. Passwords only pass through the admin's own logins, and never reach a message. */
@@ -47,7 +46,9 @@ record SettingsTransfer(SetupNodes nodes, SetupPlan plan) {
 
     /** A reinstalled node would start at job 1, although the others still list jobs of that name. */
     void skipUsedJobIds() throws SetupException, InterruptedException {
-        if (plan.nodes().stream().noneMatch(NodeFacts::isMember)) {
+        List<NodeFacts> members =
+                plan.nodes().stream().filter(NodeFacts::isMember).toList();
+        if (members.isEmpty()) {
             return;
         }
         for (NodeFacts node : plan.nodes()) {
@@ -55,23 +56,25 @@ record SettingsTransfer(SetupNodes nodes, SetupPlan plan) {
                 continue;
             }
             NodeShell shell = nodes.shell(node);
-            OptionalLong last = lastJobId(node);
-            if (last.isEmpty()) {
-                nodes.progress(shell, "No other node could tell its earlier job IDs. If it had any, they will repeat.");
-            } else if (last.getAsLong() > 0) {
-                skipJobIds(shell, last.getAsLong());
+            List<OptionalLong> replies = nodes.ask(members, member -> askLastJobId(member, node));
+            long last =
+                    replies.stream().mapToLong(reply -> reply.orElse(0)).max().orElseThrow();
+            if (last > 0) {
+                skipJobIds(shell, last);
+            }
+            if (replies.stream().anyMatch(OptionalLong::isEmpty)) {
+                nodes.progress(shell, "Not all nodes could tell its earlier job IDs. If it had any, some may repeat.");
             }
         }
     }
 
-    /** Empty if no member has responded. An earlier release doesn't know the command. */
-    private OptionalLong lastJobId(NodeFacts node) throws SetupException, InterruptedException {
-        List<NodeShell.Reply> replies = nodes.onAll(shell -> shell.call("ask", "last-job-id", node.name()));
-        return IntStream.range(0, replies.size())
-                .filter(index -> plan.nodes().get(index).isMember())
-                .mapToObj(replies::get)
-                .filter(reply -> reply.hasCode(0))
-                .flatMap(reply -> reply.lines().stream())
+    /** Empty if the member doesn't respond. An earlier release doesn't know the command. */
+    private OptionalLong askLastJobId(NodeFacts member, NodeFacts node) throws SetupException, InterruptedException {
+        NodeShell.Reply reply = nodes.shell(member).call("ask", "last-job-id", node.name());
+        if (!reply.hasCode(0)) {
+            return OptionalLong.empty();
+        }
+        return reply.lines().stream()
                 .filter(line -> line.matches("[0-9]{1,8}"))
                 .mapToLong(Long::parseLong)
                 .max();

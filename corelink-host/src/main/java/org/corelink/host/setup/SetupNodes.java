@@ -33,6 +33,11 @@ public final class SetupNodes implements AutoCloseable {
     }
 
     @FunctionalInterface
+    interface Question<T> {
+        T ask(NodeFacts node) throws SetupException, InterruptedException;
+    }
+
+    @FunctionalInterface
     interface Change {
         void apply(NodeFacts node) throws SetupException, InterruptedException;
     }
@@ -105,13 +110,18 @@ public final class SetupNodes implements AutoCloseable {
                 .toList());
     }
 
-    void change(List<NodeFacts> nodes, Change change) throws SetupException, InterruptedException {
-        inParallel(nodes.stream()
-                .<Callable<NodeFacts>>map(node -> () -> {
-                    change.apply(node);
-                    return node;
-                })
+    /** Returns the results in the order of these nodes. */
+    <T> List<T> ask(List<NodeFacts> nodes, Question<T> question) throws SetupException, InterruptedException {
+        return inParallel(nodes.stream()
+                .<Callable<T>>map(node -> () -> question.ask(node))
                 .toList());
+    }
+
+    void change(List<NodeFacts> nodes, Change change) throws SetupException, InterruptedException {
+        ask(nodes, node -> {
+            change.apply(node);
+            return node;
+        });
     }
 
     /** Lets all tasks finish, and then reports every failure. */

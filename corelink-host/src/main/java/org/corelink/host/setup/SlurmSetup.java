@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.host.terminal.Terminal;
 import org.corelink.job.QueueEngine;
@@ -49,10 +48,11 @@ final class SlurmSetup {
         String[] request = Stream.concat(
                         Stream.of("slurm_facts"), known.stream().map(SlurmConfig::name))
                 .toArray(String[]::new);
-        List<NodeShell.Reply> replies = nodes.onAll(shell -> shell.require("Can't look at Slurm.", request));
-        List<NodeFacts> facts = IntStream.range(0, known.size())
-                .mapToObj(index -> known.get(index).with(replies.get(index).lines()))
-                .toList();
+        List<NodeFacts> facts = nodes.ask(
+                known,
+                node -> node.with(nodes.shell(node)
+                        .require("Can't look at Slurm.", request)
+                        .lines()));
         SlurmPlan plan = new SlurmPlan(facts, options.command(), options.withoutCgroups());
         // An upgrade of some nodes leaves Slurm alone.
         boolean isPartial = plan.unnamedProblem().isPresent() && facts.stream().allMatch(NodeFacts::usesSlurm);

@@ -240,14 +240,15 @@ public record SweepRow(List<JobEntry> jobs) {
         return hosts.size() <= 2 ? String.join(",", hosts) : hosts.size() + " nodes";
     }
 
-    /** The GPUs that it has now. */
-    public int gpus() {
-        return (int) statuses()
+    /** How many GPUs it has now; a dash if none of its jobs is running. */
+    public String gpusText() {
+        long count = statuses()
                 .filter(status -> !status.state().isOver())
                 .flatMap(status -> status.job().gpus().stream())
                 .map(Job.JobGpu::key)
                 .distinct()
                 .count();
+        return count == 0 ? "–" : Long.toString(count);
     }
 
     List<JobStatus> queued() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,7 +63,10 @@ class SweepRowTest {
     }
 
     private List<SweepRow> sweeps() {
-        return SweepRow.find(search("")).values().stream().distinct().toList();
+        return SweepRow.find(search("")).entrySet().stream()
+                .filter(entry -> entry.getKey().equals(entry.getValue().id()))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     private List<JobEntry> search(String text) {
@@ -109,6 +113,7 @@ class SweepRowTest {
             add("anna", name, exit(1), JobFindings.NONE);
         }
         assertThat(sweeps().getFirst().label()).isEqualTo("failed");
+        assertThat(sweeps().getFirst().gpusText()).isEqualTo("–");
         add("anna", "lr-4", exit(0), JobFindings.NONE);
         assertThat(sweeps().getFirst().label()).isEqualTo("some failed");
     }
