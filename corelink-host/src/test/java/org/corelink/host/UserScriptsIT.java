@@ -25,10 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsRoot
 @NeedsMachinePids
 @NeedsPrograms({"gcc", "curl", "jq"})
-@Prerequisites({"a50f5de9", "6a7261e4"})
+@Prerequisites({"a50f5de9", "6a7261e4", "7349f959"})
 class UserScriptsIT {
     private static final String OLDER = "a50f5de9";
     private static final String LATEST = "6a7261e4";
+    private static final String NEWEST = "7349f959";
     private static final String USER = AdministratorAccount.NAME;
     private static final String TOKEN = "0123456789abcdef".repeat(4);
 
@@ -42,7 +43,10 @@ class UserScriptsIT {
 
     private static List<String> older;
     private static Facts latest;
+    private static Facts newest;
     private static Facts current;
+    private static List<String> beforeChanges;
+    private static List<String> afterChanges;
 
     /** What the scripts got from a build, and then from this build with that one's data. */
     private record Facts(List<String> own, List<String> upgraded) {}
@@ -56,7 +60,15 @@ class UserScriptsIT {
                 older = node.run(OLDER);
             }
             latest = runAndUpgrade(directory.resolve(LATEST), copy(LATEST, directory), image);
+            Path newestImage = copy(NEWEST, directory);
+            newest = runAndUpgrade(directory.resolve(NEWEST), newestImage, image);
             current = runAndUpgrade(directory.resolve("current"), image, image);
+            try (Node node = new Node(directory.resolve("before"), newestImage)) {
+                beforeChanges = node.run(NEWEST);
+            }
+            try (Node node = new Node(directory.resolve("after"), image)) {
+                afterChanges = node.run(NEWEST);
+            }
         }
     }
 
@@ -82,6 +94,35 @@ class UserScriptsIT {
     void recordsAndJobFilesOfTheLatestReleaseWorkLikeNewOnes() {
         assertThat(latest.upgraded).contains("its new log: prints training large on GPU 0 with /kept");
         assertKept(latest.upgraded, current.upgraded);
+    }
+
+    @Test
+    void scriptsAndDataOf0032GiveTheSameResults() {
+        assertKept(
+                newest.own.stream()
+                        .filter(fact -> !fact.startsWith(SEVERAL_LOGS))
+                        .toList(),
+                current.own);
+        assertKept(newest.upgraded, current.upgraded);
+    }
+
+    /** Each of these was an error or a wrong result with 0.03.2, except for the variables of {@code --share}. */
+    @Test
+    void onlyTheListedResultsHaveChangedSince0032() {
+        assertThat(afterChanges).hasSameSizeAs(beforeChanges);
+        assertThat(afterChanges)
+                .filteredOn(fact -> !beforeChanges.contains(fact))
+                .map(fact -> fact.replaceAll("\\S+/([0-9]+)", "$1"))
+                .containsExactly(
+                        "allocation of a shared job: prints false true",
+                        "two logs: exit code 0",
+                        "two logs: prints 1 echo {lr} {} {lr} {} | 2 sh unset unset",
+                        "later reservation of a busy GPU: exit code 0",
+                        "end tomorrow: exit code 0",
+                        "next trial after a kill: exit code 1",
+                        "job that cannot move keeps its ID: exit code 0",
+                        "days and hours: exit code 0",
+                        "days and hours: prints limited");
     }
 
     /** The result of 0.03.1 was wrong. */
