@@ -40,7 +40,7 @@
       <item name="Alerts and notifications" href="alerts.html"/>
       <item name="Maintain nodes" href="maintenance.html"/>
       <item name="Move to Slurm" href="slurm.html"/>
-      <item name="Slurm and Kubernetes" href="schedulers.html"/>
+      <item name="Existing Slurm and Kubernetes clusters" href="schedulers.html"/>
       <item name="Upgrades and backups" href="upgrade.html"/>
       <item name="Repair a cluster" href="repair.html"/>
       <item name="Troubleshooting" href="troubleshooting.html"/>
@@ -51,7 +51,7 @@
       <item name="Search and columns" href="query.html"/>
       <item name="Queue rules and limits" href="queue.html"/>
       <item name="How jobs are tracked" href="job-tracking.html"/>
-      <item name="Platforms and releases" href="platforms.html"/>
+      <item name="Platforms" href="platforms.html"/>
       <item name="Alert types" href="problems.html"/>
       <item name="Metrics" href="readings.html"/>
       <item name="HTTP API" href="api.html"/>

@@ -24,9 +24,10 @@ import org.corelink.gossip.net.SourceShares;
 import org.corelink.gossip.protocol.Timing;
 import org.junit.jupiter.api.Test;
 
-/** The messages, fields, limits and examples in protocol.md are those of the code. */
+/** The messages, fields, limits and examples in protocol.md and PROTOCOL.md are those of the code. */
 class ProtocolDocumentTest {
-    private static final Path DOCUMENT = Path.of("../src/site/markdown/protocol.md");
+    private static final Path OVERVIEW = Path.of("../src/site/markdown/protocol.md");
+    private static final Path FORMATS = Path.of("PROTOCOL.md");
     private static final Path GOLDEN = Path.of("src/test/resources/golden");
 
     @Test
@@ -165,7 +166,7 @@ class ProtocolDocumentTest {
     }
 
     private static String document() throws IOException {
-        return Files.readString(DOCUMENT);
+        return Files.readString(OVERVIEW) + Files.readString(FORMATS);
     }
 
     /** The datagrams of the open format that every node accepts. */

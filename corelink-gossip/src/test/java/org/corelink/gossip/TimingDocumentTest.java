@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.corelink.gossip.protocol.Timing;
 import org.junit.jupiter.api.Test;
 
-/** The table of times in protocol.md has the values of the code, and each time and limit of the code has its reason. */
+/** The table of times in PROTOCOL.md has the values of the code, and each time and limit of the code has its reason. */
 class TimingDocumentTest {
-    private static final Path DOCUMENT = Path.of("../src/site/markdown/protocol.md");
+    private static final Path DOCUMENT = Path.of("PROTOCOL.md");
     private static final Path SOURCES = Path.of("src/main/java/org/corelink/gossip");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `(\\w+)` \\| ([^|]+) \\| [^|]{10,} \\|$");
 

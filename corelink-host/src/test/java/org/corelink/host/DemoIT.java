@@ -164,6 +164,9 @@ class DemoIT {
                 readme.stream().filter(each -> each.startsWith("    $ ")).toList()) {
             shown.append(typeAndWait(line.substring("    $ ".length())));
         }
+        for (String line : List.of("nodes 2 free", "jobs failed", "logs demo/2", "rerun failed")) {
+            shown.append(typeAndWait("./corelink " + line));
+        }
         assertThat(shown)
                 .contains(
                         "Pretend GPU",

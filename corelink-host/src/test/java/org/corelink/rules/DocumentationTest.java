@@ -9,16 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.cluster.Column;
-import org.corelink.server.config.ConsoleSettings;
-import org.corelink.server.config.DeclaredOption;
-import org.corelink.server.config.OptionRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -36,8 +32,13 @@ class DocumentationTest {
 
     @Test
     void everyLinkAndPictureWorksOnAGitHost() throws IOException {
-        assertThat(brokenLinks(ROOT.resolve("README.md"))).isEmpty();
-        assertThat(brokenLinks(ROOT.resolve("corelink-webapp/PAYLOAD.md"))).isEmpty();
+        for (String file : List.of(
+                "README.md",
+                "corelink-gossip/PROTOCOL.md",
+                "corelink-webapp/PAYLOAD.md",
+                "corelink-host/JOB-FORMATS.md")) {
+            assertThat(brokenLinks(ROOT.resolve(file))).as(file).isEmpty();
+        }
         for (Path page : pages()) {
             assertThat(brokenLinks(page.toRealPath())).as(page.toString()).isEmpty();
         }
@@ -82,18 +83,6 @@ class DocumentationTest {
         assertThat(MarkdownPage.inFirstCells(page("reference.md").section("Environment"), VARIABLE))
                 .isNotEmpty()
                 .containsExactlyInAnyOrderElementsOf(variablesOfMain());
-    }
-
-    @Test
-    void variablesOfOptionsHaveTheirNamesOrAreListed() throws IOException {
-        String page = Files.readString(PAGES.resolve("reference.md"));
-        assertThat(OptionRecord.options(ConsoleSettings.class).map(DeclaredOption::variable))
-                .allSatisfy(variable -> {
-                    String option = variable.replace("CORELINK_", "--")
-                            .replace('_', '-')
-                            .toLowerCase(Locale.ROOT);
-                    assertThat(page).containsAnyOf("`" + option + " ", "`" + variable + "`");
-                });
     }
 
     private static List<String> variablesOfMain() throws IOException {

@@ -22,7 +22,7 @@ import org.corelink.gossip.format.Message.Pull;
 import org.corelink.gossip.format.Message.Update;
 
 /**
- * The numbers and limits of the binary format: what stands inside a sealed datagram, as {@code protocol.md} lists it.
+ * The numbers and limits of the binary format: what stands inside a sealed datagram, as {@code PROTOCOL.md} lists it.
  *
  * <p>The first byte is the type, and what follows depends on it. Integers are big-endian; those called varint take 7
  * bits a byte, the lowest first, with the highest bit set in all bytes but the last, and no more bytes than needed. The

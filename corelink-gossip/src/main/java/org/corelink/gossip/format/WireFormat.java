@@ -2,7 +2,7 @@ package org.corelink.gossip.format;
 
 import java.util.Set;
 
-/** The names and limits of the open format, as {@code protocol.md} lists them. */
+/** The names and limits of the open format, as {@code PROTOCOL.md} lists them. */
 public final class WireFormat {
     /** Largest datagram, in bytes: below every common MTU, so that IP never splits one. */
     public static final int MAX_DATAGRAM_BYTES = 1_400;

@@ -55,6 +55,7 @@ final class FitsCommand extends HostCommand {
 
     @Option(
             names = "--shared",
+            hidden = true,
             description = "With the form --fits, also list GPUs that are in use. The verb always does.")
     private boolean shared;
 

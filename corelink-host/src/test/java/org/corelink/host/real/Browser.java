@@ -104,10 +104,7 @@ public final class Browser implements AutoCloseable {
     /** Sets the size of the page in CSS pixels. */
     public void resize(int width, int height) throws IOException {
         Map<String, ?> metrics = Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false);
-        send(
-                "POST",
-                session + "/goog/cdp/execute",
-                Map.of("cmd", "Emulation.setDeviceMetricsOverride", "params", metrics));
+        callDevTools("Emulation.setDeviceMetricsOverride", metrics);
     }
 
     /** The visible text of each element that a CSS selector finds, with single spaces. */
@@ -139,6 +136,20 @@ public final class Browser implements AutoCloseable {
         Files.write(
                 Files.createDirectories(SCREENSHOTS).resolve(name + ".png"),
                 Base64.getDecoder().decode(png));
+    }
+
+    /** Writes a picture of the manual, in the dark theme. */
+    void savePicture(String name) throws IOException {
+        Map<String, ?> dark = Map.of("name", "prefers-color-scheme", "value", "dark");
+        callDevTools("Emulation.setEmulatedMedia", Map.of("features", List.of(dark)));
+        JsonNode picture = callDevTools("Page.captureScreenshot", Map.of("format", "webp", "quality", 82));
+        Files.write(
+                BootedHost.SOURCES.resolve("src/site/resources/images/" + name + "-dark.webp"),
+                Base64.getDecoder().decode(picture.path("data").asText()));
+    }
+
+    private JsonNode callDevTools(String command, Map<String, ?> parameters) throws IOException {
+        return send("POST", session + "/goog/cdp/execute", Map.of("cmd", command, "params", parameters));
     }
 
     private String element(String selector) throws IOException {

@@ -41,17 +41,16 @@ class ClusterGuideIT {
     }
 
     private static void startNodes(Browser browser, List<RealHost> hosts) throws IOException {
-        List<String> commands = commands("## Start the nodes");
-        assertThat(commands).hasSize(5);
+        String install = DocumentedCommands.from("install.md", "sudo tee").replace("target/", "");
         for (RealHost host : hosts) {
             host.write("/etc/sudoers.d/test", USER + " ALL=(ALL) NOPASSWD: ALL\n");
             host.write("/home/" + USER + "/corelink.deb", Files.readAllBytes(DebianPackage.file()));
-            host.runAs(USER, String.join("\n", commands.subList(0, 3)));
+            host.runAs(USER, install);
         }
         RealHost ws1 = hosts.getFirst();
-        await(() -> assertThat(ws1.runAs(USER, commands.get(3))).contains("3 nodes: 3 online"));
+        await(() -> assertThat(ws1.runAs(USER, "sudo corelink nodes")).contains("3 nodes: 3 online"));
         assertThat(ws1.runAs(USER, "sudo corelink get-ca")).contains("SHA-256");
-        String token = ws1.runAs(USER, commands.get(4) + " 2>&1 | grep -o -m 1 '/login#[0-9a-f]*'");
+        String token = ws1.runAs(USER, "sudo corelink login 2>&1 | grep -o -m 1 '/login#[0-9a-f]*'");
         browser.open(ws1, token);
         browser.click("#use-link button");
         browser.awaitText("main", "ws1", "ws2", "ws3");

@@ -21,8 +21,9 @@ class ForkyPlatformIT extends PlatformChecks {
         assertThat(ws1.run("sudo --version")).startsWith("sudo-rs");
         ws1.write("/home/admin/corelink.deb", Files.readAllBytes(DebianPackage.file()));
         ws1.write("/etc/sudoers.d/test", "admin ALL=(ALL) NOPASSWD: ALL\n");
-        String commands =
-                DocumentedCommands.from("cluster.md", "    sudo tee").replace("install ", "install --yes --reinstall ");
+        String commands = DocumentedCommands.from("install.md", "sudo tee")
+                .replace("target/", "")
+                .replace("install ", "install --yes --reinstall ");
         assertThat(ws1.runAs("admin", commands)).contains("Backed up the data").doesNotContain("Couldn't");
         ws1.run("rm /etc/sudoers.d/test; test ! -e /run/corelink-upgrade");
         assertThat(ws1.runAs("anna", "corelink run --node ws2 -- hostname")).endsWith("ws2");

@@ -97,7 +97,9 @@ class GuestNfsIT {
         host.run("dpkg --purge corelink; rm -r /var/lib/corelink; echo path-exclude=/opt/corelink/lib/rehearse"
                 + " >/etc/dpkg/dpkg.cfg.d/quick");
         host.write("/srv/homes/admin/corelink.deb", Files.readAllBytes(DebianPackage.file()));
-        assertThat(host.runAs("admin", DocumentedCommands.from("cluster.md", "    sudo tee")))
+        assertThat(host.runAs(
+                        "admin",
+                        DocumentedCommands.from("install.md", "sudo tee").replace("target/", "")))
                 .contains("continues with a copy of /home/admin/.corelink");
         assertThat(host.run(readKey)).isEqualTo(key);
     }

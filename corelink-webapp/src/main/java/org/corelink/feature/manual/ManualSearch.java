@@ -30,11 +30,11 @@ public record ManualSearch(List<FoundSection> sections) {
     private static final double USUAL_LENGTH = 2_000;
 
     private static final Set<String> BACKGROUND =
-            Set.of("architecture", "benchmarks", "changelog", "contributing", "testing");
+            Set.of("architecture", "benchmarks", "changelog", "contributing", "protocol", "testing");
 
     /** Pages for looking things up. A match there counts less than one in the user guide. */
     private static final Set<String> REFERENCE =
-            Set.of("api", "files", "manager", "platforms", "prometheus", "protocol", "queue", "readings", "reference");
+            Set.of("api", "files", "manager", "platforms", "prometheus", "queue", "readings", "reference");
 
     private static final double REFERENCE_WEIGHT = 0.6;
 

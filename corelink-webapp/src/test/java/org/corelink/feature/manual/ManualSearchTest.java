@@ -65,11 +65,11 @@ class ManualSearchTest {
     @Test
     void userGuideComesBeforeReferencePages() {
         ManualSearch manual = ManualSearch.of(Map.of(
-                "protocol", "# Protocol\n## Packets\nA queue, and another queue.",
+                "api", "# API\n## Packets\nA queue, and another queue.",
                 "cluster", "# Cluster\n## Jobs\nThey run.\n### Waiting\nThey wait in a queue."));
         assertThat(manual.find("queue"))
                 .extracting(FoundSection::address)
-                .containsExactly("cluster.html#Waiting", "protocol.html#Packets");
+                .containsExactly("cluster.html#Waiting", "api.html#Packets");
     }
 
     @Test

@@ -3,9 +3,6 @@ package org.corelink.node.gpu;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.cluster.Column;
 import org.corelink.compatibility.GeneratedDocument;
@@ -20,31 +17,10 @@ class MetricDocumentTest {
         GeneratedDocument.check(MANUAL.resolve("readings.md"), page -> {
             int start = page.indexOf("| `" + GpuMetric.UTILIZATION.key() + "` |");
             String rows = Arrays.stream(GpuMetric.values())
-                    .map(metric -> row(metric, page))
+                    .map(metric -> "| `" + metric.key() + "` | " + metric.description() + " |\n")
                     .collect(Collectors.joining());
             return page.substring(0, start) + rows + page.substring(page.indexOf("\n\n", start) + 1);
         });
-    }
-
-    /** The last cell names the source, and is written by hand. */
-    private static String row(GpuMetric metric, String page) {
-        String key = "| `" + metric.key() + "` |";
-        Matcher source = Pattern.compile("(?m)^" + Pattern.quote(key) + ".*\\|([^|]*)\\|$")
-                .matcher(page);
-        return key + " " + metric.description() + " | " + range(metric) + " | " + metric.payloadKey() + " |"
-                + (source.find() ? source.group(1) : " ") + "|\n";
-    }
-
-    /** In the unit in which the metric is counted. */
-    private static String range(GpuMetric metric) {
-        String unit = metric.unit().symbols().stream()
-                .filter(symbol -> symbol.factor() == 1)
-                .map(symbol -> " " + symbol.text())
-                .findFirst()
-                .orElse("");
-        return metric.highest() == Integer.MAX_VALUE
-                ? "from " + metric.lowest() + unit
-                : String.format(Locale.ROOT, "%d to %,d%s", metric.lowest(), metric.highest(), unit);
     }
 
     @Test

@@ -4,6 +4,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.corelink.node.gpu.FakeNode;
 import org.corelink.server.Shell;
@@ -13,12 +14,11 @@ import org.corelink.server.TestKeys;
 import org.corelink.server.TestingConsole;
 import org.corelink.testing.NeedsBrowser;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Sandbox;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Takes the pictures of the manual: of a sealed cluster, on a network that ends on this node. Its name is not that of a
@@ -65,7 +65,9 @@ class SitePictures {
 
     @BeforeAll
     static void startCluster() throws Exception {
-        account = TestAccount.create("ada");
+        Sandbox.require();
+        Shell.run("useradd", "--no-create-home", "--shell", "/bin/sh", "ada");
+        account = new TestAccount("ada", "").withPassword(UUID.randomUUID().toString());
         Shell.run("ip", "link", "add", CABLE, "type", "veth", "peer", "name", CABLE + "2");
         Shell.run("ip", "address", "add", "10.79.7.1/24", "dev", CABLE);
         Shell.run("ip", "link", "set", CABLE, "up");
@@ -138,19 +140,18 @@ class SitePictures {
     }
 
     /** The dashboard shows what {@code --simulate} shows: a lab with few faults. */
-    @ParameterizedTest
-    @CsvSource({"cluster, 20", "lab, 2"})
-    void ofTheDashboard(String name, int simulated, @TempDir Path own) throws Exception {
+    @Test
+    void ofTheDashboard(@TempDir Path own) throws Exception {
         try (TestingConsole lab = cluster(own)
                         .set("CORELINK_SIMULATE_FAULTS", "0")
-                        .simulatedNodes(simulated)
+                        .simulatedNodes(NODES)
                         .start();
                 TestBrowser browser = new TestBrowser(lab.port())) {
             TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
             browser.signIn("cluster.xhtml", account);
             browser.size(1440, 800);
             browser.theme("dark");
-            take(browser, new PagesIT.Page(name, "cluster.xhtml", "#connection[data-state=live]"));
+            take(browser, new PagesIT.Page("cluster", "cluster.xhtml", "#connection[data-state=live]"));
         }
     }
 
