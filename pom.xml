@@ -75,6 +75,9 @@
     <corelink.bad.datagrams>100000</corelink.bad.datagrams>
     <!-- Members of the sealed cluster in one JVM: half of the CPU time of their start is for each other's signatures. -->
     <corelink.sealed.nodes>128</corelink.sealed.nodes>
+    <!-- The sizes of StandstillIT and JobRecordsTrialIT. -->
+    <corelink.invented.requests>20000</corelink.invented.requests>
+    <corelink.trial.jobs>400</corelink.trial.jobs>
 
     <tomcat.version>11.0.30</tomcat.version>
     <mojarra.version>4.1.6</mojarra.version>
@@ -106,7 +109,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <errorprone.version>2.52.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
 
     <!-- Plug-ins must run on the Maven 3.6.3 of Ubuntu 22.04. -->
@@ -287,6 +290,8 @@
               <junit.jupiter.execution.timeout.default>${corelink.test.limit}</junit.jupiter.execution.timeout.default>
               <corelink.suite>${corelink.suite}</corelink.suite>
               <corelink.sources>${maven.multiModuleProjectDirectory}</corelink.sources>
+              <corelink.invented.requests>${corelink.invented.requests}</corelink.invented.requests>
+              <corelink.trial.jobs>${corelink.trial.jobs}</corelink.trial.jobs>
             </systemPropertyVariables>
           </configuration>
         </plugin>
@@ -610,6 +615,8 @@
         <corelink.flood.seconds>120</corelink.flood.seconds>
         <corelink.bad.datagrams>1000000</corelink.bad.datagrams>
         <corelink.sealed.nodes>254</corelink.sealed.nodes>
+        <corelink.invented.requests>100000</corelink.invented.requests>
+        <corelink.trial.jobs>2000</corelink.trial.jobs>
       </properties>
     </profile>
   </profiles>

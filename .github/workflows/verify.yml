@@ -17,13 +17,23 @@ jobs:
       - uses: actions/checkout@v4
       - run: ./verify
 
+  list:
+    runs-on: ubuntu-24.04
+    outputs:
+      suites: ${{ steps.list.outputs.suites }}
+    steps:
+      - uses: actions/checkout@v4
+      - id: list
+        run: echo "suites=$(jq -cRn '[inputs | scan("^\\[([a-z]+)\\]")[]] - ["quick"]' corelink-host/src/test/suites.txt)" >>"$GITHUB_OUTPUT"
+
   suite:
+    needs: list
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
-        suite: [core, service, stable, platforms, gossip, web, scanners, server, cluster, install, release, hosts, workloads, kernel, rest]
+        suite: ${{ fromJSON(needs.list.outputs.suites) }}
     # The suites install Debian's packages, and create namespaces, mounts and cgroups.
     container:
       image: debian:12

@@ -3,7 +3,7 @@
 
 readonly FINDINGS=$ROOT/corelink-gossip/src/test/resources/findings
 # The Maven profile "full" makes these larger or longer.
-readonly ENDURANCE_TESTS=(LargeClusterTest LongRunTest BadDatagramsTest DisturbanceIT FloodIT ManyNodesIT KilledIssuanceIT)
+readonly ENDURANCE_TESTS=(LargeClusterTest LongRunTest BadDatagramsTest DisturbanceIT FloodIT ManyNodesIT KilledIssuanceIT StandstillIT JobRecordsTrialIT)
 
 # soak MINUTES: new seeds, fuzzing and an endurance test in turn, until the time is up or something fails.
 soak() {

@@ -44,7 +44,7 @@ run_suites() {
     mkdir -p "$PASSED"
     for suite in "$@"; do
         hash=$(code_hash) start=$SECONDS failures=${#failed[@]}
-        forks=$(sed -nE "s/^\[$suite\] *//p" "$SUITES")
+        forks=$(sed -nE "s/^\[$suite\].* forks=([0-9]).*/\1/p" "$SUITES")
         say "running the $suite suite"
         rm -f "$PASSED/$suite"
         clear_reports

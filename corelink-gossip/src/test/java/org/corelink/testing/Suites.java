@@ -29,7 +29,7 @@ public record Suites(Set<String> names, Map<String, String> listed) {
         Map<String, String> listed = new HashMap<>();
         String suite = "";
         for (String line : lines) {
-            if (line.matches("\\[[a-z]+]( [1-9])?")) {
+            if (line.matches("\\[[a-z]+]( forks=[1-9])?( minutes=[1-9][0-9]*)?")) {
                 suite = line.substring(1, line.indexOf(']'));
                 names.add(suite);
             } else if (line.matches("[A-Z]\\w+(#\\w+)?") && !suite.isEmpty()) {

@@ -22,10 +22,10 @@ import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** 2,000 jobs of {@code corelink run} on two encrypted nodes that lose a tenth of their packets. One server restarts meanwhile. */
+/** Many jobs of {@code corelink run} on two encrypted nodes that lose a tenth of their packets. One server restarts meanwhile. */
 @NeedsRoot
 class JobRecordsTrialIT {
-    private static final int JOBS = 2_000;
+    private static final int JOBS = Integer.getInteger("corelink.trial.jobs", 400);
     private static final int GPUS = 16;
 
     /** Running and queued on each node. */

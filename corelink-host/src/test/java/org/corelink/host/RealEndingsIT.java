@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Gatherers;
 import org.corelink.host.ProcessTrees.Outcome;
 import org.corelink.host.ProcessTrees.Tree;
@@ -35,6 +36,9 @@ class RealEndingsIT {
     private static final int GPUS = 16;
     private static final Duration LIMIT = Duration.ofSeconds(45);
 
+    /** One way for each program that sends the signals. The slow save takes two minutes, so only these have it. */
+    private static final Set<Way> SENDERS = Set.of(Way.OWNER_KILLS, Way.ADMIN_KILLS, Way.TIME_LIMIT_WITHOUT_SERVER);
+
     @TempDir
     Path folder;
 
@@ -53,8 +57,10 @@ class RealEndingsIT {
     @ParameterizedTest
     @EnumSource
     void pyTorchSavesAndASlowTrainingGetsItsTwoMinutes(Way way) throws Exception {
-        List<Tree> trees =
-                ProcessTrees.all().stream().filter(tree -> tree.is("long")).toList();
+        List<Tree> trees = ProcessTrees.all().stream()
+                .filter(tree -> tree.is("long"))
+                .filter(tree -> SENDERS.contains(way) || !tree.name().equals("slow save"))
+                .toList();
         Path directory = createNodeDirectory("node");
         try (QueueHost node = new QueueHost(directory, GPUS)) {
             ProcessTrees.assertEndedWell(

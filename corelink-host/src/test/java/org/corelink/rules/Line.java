@@ -6,6 +6,8 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The line on which all packages stand: data flows, and knowledge points, from left to right. A total order, so that
@@ -35,6 +37,8 @@ final class Line {
         host.certificates host.enrolment host.machine host.terminal host.setup host.cli.fit host.cli host
         """.strip().split("\\s+", -1));
 
+    private static final Map<String, Integer> STATION_BY_CLASS = new ConcurrentHashMap<>();
+
     private Line() {}
 
     /** A class may use packages to its left and its own, and its package must be on the line. */
@@ -60,7 +64,7 @@ final class Line {
     }
 
     private static int stationOf(JavaClass subject) {
-        return stationOf(subject.getBaseComponentType().getFullName());
+        return STATION_BY_CLASS.computeIfAbsent(subject.getBaseComponentType().getFullName(), Line::stationOf);
     }
 
     /** The index of the station with the longest fitting name; -1 for what is not ours or not on the line. */

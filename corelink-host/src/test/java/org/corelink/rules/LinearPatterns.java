@@ -5,8 +5,10 @@ import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,15 @@ final class LinearPatterns {
 
     private static final List<String> ENDS = List.of("", "\0", "\n\0", "\"", ">", "x");
 
+    /** Many classes use the same pattern. */
+    private static final Map<Key, Optional<String>> SLOW_TEXTS = new ConcurrentHashMap<>();
+
+    private record Key(String pattern, int flags, boolean isSearched) {
+        static Key of(PatternUse use) {
+            return new Key(use.pattern().pattern(), use.pattern().flags(), use.isSearched());
+        }
+    }
+
     private LinearPatterns() {}
 
     static ArchCondition<JavaClass> only() {
@@ -33,7 +44,8 @@ final class LinearPatterns {
             @Override
             public void check(JavaClass subject, ConditionEvents events) {
                 for (PatternUse use : PatternUse.in(PossessiveGroups.content(subject))) {
-                    slowText(use)
+                    SLOW_TEXTS
+                            .computeIfAbsent(Key.of(use), _ -> slowText(use))
                             .ifPresent(text -> events.add(SimpleConditionEvent.violated(
                                     subject,
                                     subject.getFullName() + " reads texts such as \"" + text

@@ -86,7 +86,14 @@ final class SampleText {
         return text.toString();
     }
 
+    private boolean isNextOneOf(String signs) {
+        return at < pattern.length() && signs.indexOf(pattern.charAt(at)) >= 0;
+    }
+
     private int times() {
+        if (!isNextOneOf("*+?{")) {
+            return 1;
+        }
         var times = TIMES.matcher(next(TIMES));
         if (!times.matches()) {
             return 1;
@@ -103,13 +110,13 @@ final class SampleText {
         if (isNext("(")) {
             return group();
         }
-        if (!next(EMPTY).isEmpty()) {
+        if (isNextOneOf("$^\\") && !next(EMPTY).isEmpty()) {
             return "";
         }
         int begin = at;
         if (isNext("[")) {
             skipClass();
-        } else if (next(ESCAPE).isEmpty()) {
+        } else if (!isNext("\\") || next(ESCAPE).isEmpty()) {
             at++;
         }
         String possible = POSSIBLE.computeIfAbsent(pattern.substring(begin, at), SampleText::matching);

@@ -26,7 +26,8 @@ class SuitesTest {
         "NewIT, slow, false, quick"
     })
     void mostSpecificEntryDecides(String className, String method, boolean hasNeeds, String suite) {
-        Suites suites = Suites.parse(List.of("[core] 3", "OneIT", "", "# comment", "[web]", "OneIT#slow"));
+        Suites suites =
+                Suites.parse(List.of("[core] forks=3 minutes=20", "OneIT", "", "# comment", "[web]", "OneIT#slow"));
         assertThat(suites.suiteOf(className, method, hasNeeds)).isEqualTo(suite);
     }
 

@@ -54,8 +54,8 @@ class StandstillIT extends Endurance {
     }
 
     @Test
-    void hundredThousandInventedRequestsLeaveNothingBehind() throws Exception {
-        requireServiceBeside(100_000);
+    void manyInventedRequestsLeaveNothingBehind() throws Exception {
+        requireServiceBeside(Integer.getInteger("corelink.invented.requests", 20_000));
     }
 
     private void requireServiceBeside(int requests) throws Exception {

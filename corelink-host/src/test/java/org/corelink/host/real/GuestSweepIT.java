@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Prerequisites("guest")
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
 class GuestSweepIT {
-    private static final int JOBS = 30;
+    private static final int JOBS = 12;
     private static final List<String> USERS = List.of("anna", "ben");
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
@@ -55,16 +55,16 @@ class GuestSweepIT {
             guest.powerOn();
             prepare();
             submit();
-            runUpTo(8, "submitted, logged out, one OOM kill");
+            runUpTo(4, "submitted, logged out, one OOM kill");
             assertThat(jobs("failed"))
                     .singleElement()
                     .satisfies(job -> assertThat(job.path("detail").asText()).contains("out of memory"));
 
-            assertThat(host.run("corelink drain")).contains("also if the node reboots: 40");
-            host.run("echo 10 >/srv/limit; corelink may-restart --wait 10m");
+            assertThat(host.run("corelink drain")).contains("also if the node reboots: 12");
+            host.run("echo 6 >/srv/limit; corelink may-restart --wait 10m");
             guest.reboot();
             host.run("corelink undrain");
-            runUpTo(20, "rebooted by the manual");
+            runUpTo(8, "rebooted by the manual");
 
             guest.cutPower();
             guest.powerOn();

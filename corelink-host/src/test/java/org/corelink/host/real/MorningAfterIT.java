@@ -9,14 +9,22 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A sweep of 60 jobs with known answers, on two hosts of which one has a GPU that fails everything. */
+/** Jobs that fail in many ways on two hosts: Ben's in the afternoon, and then Anna's sweep. */
 @RealPrograms({"smtp", "hydra"})
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class MorningAfterIT {
     private static final int JOBS = 60;
     private static final String BAD_GPU = "ws2:3";
@@ -53,6 +61,31 @@ class MorningAfterIT {
         touch submitted
         """;
 
+    private static final String THESIS = """
+        import os, sys, time
+        if sys.argv[1] == "--import": __import__(sys.argv[2])
+        seed = int(sys.argv[2])
+        if seed in (1, 2, 3, 4, 6) and not os.path.exists("mended"): raise RuntimeError("CUDA out of memory. Tried to allocate 2.00 GiB")
+        if seed in (5, 7): raise ValueError("loss is NaN")
+        time.sleep(3000)
+        """;
+
+    /** The tries are as far apart as an edit takes, or come in pairs. Prints the ID of the other project's job. */
+    private static final String AFTERNOON = """
+        export PATH=/mnt/hydra/conda-forge/bin:$PATH; cd thesis
+        try() { for module; do ! corelink wait $(corelink run -d python train.py --import $module); done; }
+        {
+            corelink run -d --name long python train.py --seed 0
+            try wandb; sleep 31; try einops timm; sleep 31; try peft trl; sleep 31
+            for seed in {1..18}; do corelink run -d --node ws$((seed % 2 + 1)) python train.py --seed $seed; done
+        } &>submissions
+        cd ../paper; corelink run -d python train.py --seed 0
+        """;
+
+    private static RealLan lan;
+    private static RealHost ws1;
+    private static RealHost ws2;
+
     private static String ending(int job) {
         return job % 10 == 3 ? "memory" : job % 20 == 7 ? "import" : job % 25 == 11 ? "nan" : "ok";
     }
@@ -87,7 +120,11 @@ class MorningAfterIT {
         return results;
     }
 
-    private static void setUp(RealHost ws1, RealHost ws2) throws IOException {
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        lan = new RealLan(directory);
+        ws1 = lan.boot("ws1");
+        ws2 = lan.boot("ws2");
         List<RealHost> hosts = List.of(ws1, ws2);
         Lab.shareHomes(hosts);
         for (RealHost host : hosts) {
@@ -107,57 +144,143 @@ class MorningAfterIT {
                         .collect(Collectors.joining()));
     }
 
-    @Test
-    void everyStateAndCauseIsRightOnBothNodes(@TempDir Path directory) throws IOException {
-        try (RealLan lan = new RealLan(directory)) {
-            RealHost ws1 = lan.boot("ws1");
-            RealHost ws2 = lan.boot("ws2");
-            setUp(ws1, ws2);
-            ws1.runAs("anna", SUBMIT);
-            RealHost.Result waited = ws2.tryAs("anna", "timeout 600 corelink wait mine");
+    @AfterAll
+    static void stop() throws IOException {
+        lan.close();
+    }
 
-            assertThat(waited.output().lines())
-                    .hasSize(JOBS)
-                    .anyMatch(line -> line.endsWith("(tee) finished, but train.py exited with 3"));
-            assertThat(waited.exitCode()).as("that of the first failure").isEqualTo(3);
-            List<String> lost = ws1.run("cat /home/anna/sweep/starts")
-                    .lines()
-                    .filter(line -> line.endsWith(BAD_GPU))
-                    .map(line -> line.split(" ", 2)[0])
-                    .toList();
-            assertThat(lost).hasSizeBetween(3, 4);
-            for (RealHost host : List.of(ws1, ws2)) {
-                await(() -> assertThat(results(host)).isEqualTo(expected(lost)));
-                assertThat(host.runAs("anna", "corelink jobs --long name=picky"))
-                        .contains("It used GPU 0, which it wasn't given", "GPU 3 on ws2 gets none of your");
-            }
-            assertThat(ws1.runAs("anna", "corelink jobs --long $(corelink jobs -q name=board)"))
-                    .contains("It has left tensorboard (PID ", "Another job of anna used GPU 0");
-            assertThat(ws1.runAs("anna", "corelink logs $(corelink jobs -q name=picky)"))
-                    .contains("don't set CUDA_VISIBLE_DEVICES");
-            assertThat(ws1.tryAs("root", "grep -rl 'unknown error' /var/lib/corelink")
-                            .output())
-                    .as("the other node's logs")
-                    .isEmpty();
-            String unlucky = "$(corelink jobs -q name=" + lost.getFirst() + ")";
-            assertThat(ws2.runAs("anna", "corelink jobs --long " + unlucky))
-                    .contains("  | RuntimeError: CUDA error: unknown error");
-            assertThat(ws2.runAs("ben", "corelink jobs --long %1$s; corelink jobs --json %1$s".formatted(unlucky))
-                            + ws2.api("jobs"))
-                    .contains("(RuntimeError)")
-                    .doesNotContain("unknown error");
-            assertThat(ws2.run("grep -rl 'unknown error' /var/lib/corelink")).contains("job-records");
-            await(
-                    Duration.ofMinutes(4),
-                    () -> assertThat(ws1.run("cat mail").replaceAll("\\R ", " "))
-                            .contains(
-                                    "GPU 3 on ws2 is paused",
-                                    "picky is using a GPU",
-                                    "jobs on ws1 have ended",
-                                    "jobs on ws2 have ended",
-                                    "out of GPU memory,",
-                                    "1 finished with a crash")
-                            .doesNotContain("Tried to allocate"));
+    /** An ordinary afternoon, in which no guess may work against the user. */
+    @Test
+    @Order(1)
+    void nothingIsPausedAndOnlyTheSweepIsCancelledAndRerun() throws IOException {
+        List<RealHost> hosts = List.of(ws1, ws2);
+        ws1.runAs("ben", "mkdir thesis paper");
+        ws1.write("/home/ben/thesis/train.py", THESIS);
+        ws1.write("/home/ben/paper/train.py", THESIS);
+
+        String other = ws1.runAs("ben", AFTERNOON);
+        for (RealHost host : hosts) {
+            await(() -> assertThat(host.runAs("ben", "corelink jobs --long"))
+                    .contains("8 running · 5 queued · 12 finished")
+                    .doesNotContain("pause"));
+            assertThat(ids(host, "sweep:ws2/1")).hasSize(18);
         }
+        assertThat(jobsTab(ws1)).contains("5 out of GPU memory", "2 ValueError");
+        assertThat(ws1.runAs("ben", "corelink jobs --long queued")).contains("--seed 18");
+
+        for (RealHost host : hosts) {
+            cancelSweep(host);
+        }
+        await(() -> assertThat(ids(ws1, "queued")).containsExactly(other));
+
+        List<String> outOfMemory = ids(ws1, "cause:out-of-GPU-memory");
+        List<String> reruns = ws1.runAs("ben", "touch thesis/mended; corelink rerun --yes --json cause:oom 2>/dev/null")
+                .lines()
+                .toList();
+        assertThat(reruns)
+                .hasSize(5)
+                .map(line -> RealHost.JSON.readTree(line).path("rerunOf").asText())
+                .hasSameElementsAs(outOfMemory);
+        String rerun = RealHost.JSON.readTree(reruns.getFirst()).path("shortId").asText();
+        await(() -> assertThat(ids(ws1, "sweep:" + rerun)).hasSize(5));
+    }
+
+    private static String curl(RealHost host, String path, String options) throws IOException {
+        return host.runAs("ben", "curl -sSkL -b jar -c jar " + options + " 'https://localhost/" + path + "'");
+    }
+
+    private static String jobsTab(RealHost host) throws IOException {
+        host.runAs("ben", "rm -f jar");
+        curl(host, "", "");
+        curl(host, "j_security_check", "-d 'j_username=ben&j_password=" + RealHost.PASSWORD + "'");
+        return curl(host, "jobs", "--fail");
+    }
+
+    private static List<String> ids(RealHost host, String search) throws IOException {
+        return host.runAs("ben", "corelink jobs -q " + search + " 2>/dev/null")
+                .lines()
+                .toList();
+    }
+
+    /** Sends the form of the sweep's button. */
+    private static void cancelSweep(RealHost host) throws IOException {
+        String page = jobsTab(host);
+        assertThat(Pattern.compile("jobs\\?sweep=[^\"&]+")
+                        .matcher(page)
+                        .results()
+                        .map(MatchResult::group)
+                        .distinct())
+                .hasSize(1);
+        String form = Stream.of(page.split("</?form", -1))
+                .filter(text -> text.contains("name=\"sweep\" value=\"true\""))
+                .findFirst()
+                .orElseThrow();
+        curl(
+                host,
+                "kill-job",
+                Pattern.compile("name=\"(\\w+)\" value=\"([^\"]*)\"")
+                        .matcher(form)
+                        .results()
+                        .map(field -> "-d " + field.group(1) + "=" + field.group(2))
+                        .collect(Collectors.joining(" ")));
+    }
+
+    /** Sixty jobs with known results. One GPU fails everything. */
+    @Test
+    @Order(2)
+    void everyStateAndCauseIsRightOnBothNodes() throws IOException {
+        ws1.tryAs("ben", "corelink kill --yes mine");
+        await(() -> assertThat(ws1.rows("free", "node")).hasSize(2 * StandInGpus.COUNT));
+        ws1.runAs("anna", SUBMIT);
+        RealHost.Result waited = ws2.tryAs("anna", "timeout 600 corelink wait mine");
+
+        assertThat(waited.output().lines())
+                .hasSize(JOBS)
+                .anyMatch(line -> line.endsWith("(tee) finished, but train.py exited with 3"));
+        assertThat(waited.exitCode()).as("that of the first failure").isEqualTo(3);
+        List<String> lost = ws1.run("cat /home/anna/sweep/starts")
+                .lines()
+                .filter(line -> line.endsWith(BAD_GPU))
+                .map(line -> line.split(" ", 2)[0])
+                .toList();
+        assertThat(lost).hasSizeBetween(3, 4);
+        for (RealHost host : List.of(ws1, ws2)) {
+            await(() -> assertThat(results(host)).isEqualTo(expected(lost)));
+            assertThat(host.runAs("anna", "corelink jobs --long name=picky"))
+                    .contains("It used GPU 0, which it wasn't given", "GPU 3 on ws2 gets none of your");
+        }
+        assertThat(ws1.runAs("anna", "corelink jobs --long $(corelink jobs -q name=board)"))
+                .contains("It has left tensorboard (PID ", "Another job of anna used GPU 0");
+        assertThat(ws1.runAs("anna", "corelink logs $(corelink jobs -q name=picky)"))
+                .contains("don't set CUDA_VISIBLE_DEVICES");
+        assertThat(ws1.tryAs("root", "grep -rl 'unknown error' /var/lib/corelink")
+                        .output())
+                .as("the other node's logs")
+                .isEmpty();
+        String unlucky = "$(corelink jobs -q name=" + lost.getFirst() + ")";
+        assertThat(ws2.runAs("anna", "corelink jobs --long " + unlucky))
+                .contains("  | RuntimeError: CUDA error: unknown error");
+        assertThat(ws2.runAs("ben", "corelink jobs --long %1$s; corelink jobs --json %1$s".formatted(unlucky))
+                        + ws2.api("jobs"))
+                .contains("(RuntimeError)")
+                .doesNotContain("unknown error");
+        assertThat(ws2.run("grep -rl 'unknown error' /var/lib/corelink")).contains("job-records");
+        await(
+                Duration.ofMinutes(4),
+                () -> assertThat(emailsToAnna())
+                        .contains(
+                                "GPU 3 on ws2 is paused",
+                                "picky is using a GPU",
+                                "jobs on ws1 have ended",
+                                "jobs on ws2 have ended",
+                                "out of GPU memory,",
+                                "1 finished with a crash"));
+        assertThat(ws1.run("cat mail").replaceAll("\\R ", " ")).doesNotContain("Tried to allocate");
+    }
+
+    private static String emailsToAnna() throws IOException {
+        return Stream.of(ws1.run("cat mail").replaceAll("\\R ", " ").split("MESSAGE FOLLOWS", -1))
+                .filter(email -> email.contains("To: anna@"))
+                .collect(Collectors.joining());
     }
 }

@@ -222,9 +222,10 @@ final class RealHost {
         return new SshSession(this, user, "-T", Files.createTempFile(directory, "ssh", ""));
     }
 
-    /** Installs the Debian package and starts the service. Skips the class cache, whose creation takes longer than a start. */
+    /** Installs the Debian package and starts the service. */
     void startCoreLink() throws IOException {
         installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+        StartupCaches.copyTo(this);
         restartCoreLink();
     }
 

@@ -102,6 +102,7 @@ class SharedSweepIT {
             // Usage is sampled once a minute, which is why the jobs aren't shorter.
             double available = 2 * Duration.between(start, Instant.now()).toSeconds() / 3_600.0;
             await(Duration.ofMinutes(3), () -> assertThat(gpuHours(host)).isBetween(available / 3, available));
+            followInstructionsForCodingAgents(host);
         }
     }
 
@@ -117,8 +118,7 @@ class SharedSweepIT {
                 .sum();
     }
 
-    @Test
-    void instructionsForCodingAgentsWorkAsWritten(@TempDir Path directory) throws IOException {
+    private static void followInstructionsForCodingAgents(RealHost host) throws IOException {
         List<String> commands =
                 Files.readAllLines(Path.of(System.getProperty("corelink.sources"), "src/site/markdown/recipes.md"))
                         .stream()
@@ -127,9 +127,7 @@ class SharedSweepIT {
                         .map(String::strip)
                         .toList();
         assertThat(commands).hasSizeGreaterThan(5);
-        try (RealLan lan = new RealLan(directory)) {
-            assertThat(boot(lan).runAs("anna", PYTHON + "set -e; git init -q\n" + String.join("\n", commands)))
-                    .contains("\"timeLimitSeconds\":3600", "\"exitCode\":0", "lr=3e-4", "Killed ws1/4");
-        }
+        assertThat(host.runAs("admin", PYTHON + "set -e; git init -q\n" + String.join("\n", commands)))
+                .contains("\"timeLimitSeconds\":3600", "\"exitCode\":0", "lr=3e-4", "Killed ws1/48");
     }
 }

@@ -42,7 +42,9 @@ class VerifyScriptTest {
         for (String name : List.of("OneIT", "TwoIT", "ThreeTest")) {
             writeClass(name, "");
         }
-        write(root.resolve("corelink-host/src/test/suites.txt"), "[quick]\n[web] 2\nOneIT\nTwoIT#slow\n[rest]\n");
+        write(
+                root.resolve("corelink-host/src/test/suites.txt"),
+                "[quick]\n[web] forks=2 minutes=9\nOneIT\nTwoIT#slow\n[rest]\n");
         write(root.resolve("corelink-host/src/test/retried.txt"), "# TwoIT\nOneIT a reason\n");
     }
 

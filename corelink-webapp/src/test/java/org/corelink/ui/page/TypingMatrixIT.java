@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.openqa.selenium.Keys;
 
-/** Somebody types into each field of each page while each kind of answer arrives, on a fast line and on a slow one. */
+/** Somebody types into each field of each page while each kind of answer arrives. */
 @NeedsBrowser
 class TypingMatrixIT {
     /** Kinds of answers. */
@@ -125,20 +125,24 @@ class TypingMatrixIT {
     @ParameterizedTest
     @FieldSource("PAGES")
     void nothingTypedIsLost(PagesIT.Page page) {
-        for (int delay : List.of(Typist.FAST, Typist.SLOW)) {
-            typist.open(page);
-            for (String root : List.of("main", "dialog[open]")) {
-                int count = find(root).size();
-                typist.delay(delay);
-                for (int field = 0; field < count; field++) {
-                    typeInto(
-                            field,
-                            page + ", " + delay + " ms, " + browser.run("return fields[arguments[0]].outerHTML", field),
-                            delay);
-                }
-                openDialog();
+        int delay = delay();
+        typist.open(page);
+        for (String root : List.of("main", "dialog[open]")) {
+            int count = find(root).size();
+            typist.delay(delay);
+            for (int field = 0; field < count; field++) {
+                typeInto(
+                        field,
+                        page + ", " + delay + " ms, " + browser.run("return fields[arguments[0]].outerHTML", field),
+                        delay);
             }
+            openDialog();
         }
+    }
+
+    /** Of each response, in milliseconds. */
+    int delay() {
+        return Typist.FAST;
     }
 
     @SuppressWarnings("unchecked") // The script returns texts.

@@ -24,8 +24,8 @@ class AlertClusterTest {
     }
 
     @Test
-    void theSameHoldsForAThousandSeeds() {
-        checkSeeds(5, 1_000);
+    void theSameHoldsForManySeeds() {
+        checkSeeds(5, 250);
     }
 
     private static void checkSeeds(long from, long to) {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Times setup beside the manual's playbook, until three bare hosts are an encrypted cluster. It prints the times, and only checks the results. */
 @RealPrograms("systemd")
 @Prerequisites("ansible")
-class SetupBenchmarkIT {
+class SetupBenchmark {
     @Test
     void setupAndThePlaybookMakeTheSameCluster(@TempDir Path directory) throws IOException {
         try (RealLan lan = new RealLan(directory)) {

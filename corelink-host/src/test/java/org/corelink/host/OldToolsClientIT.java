@@ -1,19 +1,17 @@
 package org.corelink.host;
 
 import org.corelink.host.real.RealPrograms;
+import org.corelink.host.release.GetCorelinkIT;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.Nested;
 
-/** The client's tests with Bash 4.4. */
+/** The client's tests with Debian 13's uutils and Bash 4.4, except those of {@link StableClientIT}. */
 @RealPrograms("bash-4.4")
-@Prerequisites("strace")
-class OldBashClientIT extends OtherTools {
-    OldBashClientIT() {
-        super("bash-4.4");
+@Prerequisites({"trixie", "patchelf", "strace"})
+class OldToolsClientIT extends OtherTools {
+    OldToolsClientIT() {
+        super("trixie bash-4.4");
     }
-
-    @Nested
-    class Tools extends ClientToolsIT {}
 
     @Nested
     class JobFiles extends JobFileIT {}
@@ -34,7 +32,7 @@ class OldBashClientIT extends OtherTools {
     class Results extends JobResultsIT {}
 
     @Nested
-    class Detached extends DetachedRunIT {}
+    class Installer extends GetCorelinkIT {}
 
     @Nested
     class Foreground extends RunIT {}
