@@ -5,7 +5,7 @@ readonly QUEUES=(CoreLink pueue Slurm task-spooler)
 declare -A daemons
 
 # start_server [OPTION...]
-# shellcheck disable=SC2120 # Only benchmark-submit passes options.
+# shellcheck disable=SC2120 # Only some benchmarks pass options.
 start_server() {
     LD_LIBRARY_PATH=$directory "$CORELINK" serve --port 8443 --interface lo --data "$directory/data" --hostname bench "$@" &>>"$directory/log" &
     daemons[CoreLink]=$!
@@ -73,8 +73,7 @@ END
     exit 1
 }
 
-start_queues() {
-    local queue
+enter_directory() {
     directory=$(mktemp -d)
     (($$ == 1)) || { echo "This needs a PID namespace of its own." >&2 && exit 2; }
     # In that namespace, these are only the benchmark's processes.
@@ -83,6 +82,11 @@ start_queues() {
     umask 077
     export HOME=$directory XDG_STATE_HOME=$directory XDG_RUNTIME_DIR=$directory TMPDIR=$directory TS_SOCKET=$directory/tsp.socket TS_MAXCONN=1000
     ip link set lo up
+}
+
+start_queues() {
+    local queue
+    enter_directory
     printf '%s\n' '#!/bin/bash' 'echo "${EPOCHREALTIME/[.,]/}" >>"$1.starts"; read -r <"$1.end"; echo "${EPOCHREALTIME/[.,]/}" >>"$1.ends"' >job
     chmod +x job
     for queue in "${QUEUES[@]}"; do mkfifo "$queue.end"; done

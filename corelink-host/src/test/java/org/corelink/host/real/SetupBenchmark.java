@@ -13,7 +13,7 @@ import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Times setup beside the manual's playbook, until three bare hosts are an encrypted cluster. It prints the times, and only checks the results. */
+/** Times setup beside the manual's playbook, until three bare hosts are an encrypted cluster, and then {@code logs} on them. It prints the times, and only checks the results. */
 @RealPrograms("systemd")
 @Prerequisites("ansible")
 class SetupBenchmark {
@@ -34,12 +34,25 @@ class SetupBenchmark {
             String setup = SetupLab.SETUP + "--yes " + String.join(" ", targets);
             double first = seconds(hosts, setup);
             double second = seconds(hosts, setup);
+            timeLogs(ws1);
             for (RealHost host : hosts) {
                 host.run("dpkg --purge corelink; rm -r /var/lib/corelink /var/cache/corelink.deb");
             }
             double playbook = seconds(hosts, "cd /srv; ansible-playbook -i inventory corelink.yml");
             System.out.printf(
                     Locale.ROOT, "setup %.1f s, second run %.1f s, playbook %.1f s%n", first, second, playbook);
+        }
+    }
+
+    private static void timeLogs(RealHost host) throws IOException {
+        host.runAs("anna", "corelink run -d --node any --param n=1..200 echo {n} >ids; corelink wait $(cat ids)");
+        assertThat(host.runAs("anna", "cut -d / -f 1 ids | sort -u")).hasLineCount(3);
+        for (String command : List.of(
+                "corelink logs --all --tail 1 sweep:$(head -n 1 ids)",
+                "for id in $(cat ids); do corelink logs --tail 1 $id; done")) {
+            long start = System.nanoTime();
+            assertThat(host.runAs("anna", command + " 2>/dev/null")).hasLineCount(200);
+            System.out.printf(Locale.ROOT, "%.1f s: %s%n", (System.nanoTime() - start) / 1e9, command);
         }
     }
 

@@ -128,6 +128,7 @@ class SharedSweepIT {
                         .toList();
         assertThat(commands).hasSizeGreaterThan(5);
         assertThat(host.runAs("admin", PYTHON + "set -e; git init -q\n" + String.join("\n", commands)))
-                .contains("\"timeLimitSeconds\":3600", "\"exitCode\":0", "lr=3e-4", "Killed ws1/48");
+                .contains("\"timeLimitSeconds\":3600", "\"exitCode\":0", "lr=3e-4")
+                .containsPattern("(Killed|Cancelled) ws1/48");
     }
 }
