@@ -109,7 +109,7 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <errorprone.version>2.54.0</errorprone.version>
+    <errorprone.version>2.52.0</errorprone.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
 
     <!-- Plug-ins must run on the Maven 3.6.3 of Ubuntu 22.04. -->

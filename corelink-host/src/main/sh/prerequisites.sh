@@ -124,6 +124,7 @@ find_jdk() {
         [[ ! $found ]] || is_newer_jdk "$candidate" "$found" || continue
         needed=$(needed_glibc "$candidate")
         ((needed <= glibc)) || continue
+        # shellcheck disable=SC2034 # build.sh and release.sh read JDK_GLIBC.
         found=$candidate JDK=$candidate JDK_GLIBC=$needed
         [[ $candidate != "${JAVA_HOME:-}" ]] || break
     done

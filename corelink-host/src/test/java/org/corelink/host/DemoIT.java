@@ -159,12 +159,12 @@ class DemoIT {
         eventually(() ->
                 assertThat(piped("./corelink jobs -q mine failed").lines()).contains("demo/2", "demo/6"));
 
-        StringBuilder shown = new StringBuilder();
+        StringBuilder shown = new StringBuilder(typeAndWait("./corelink nodes 2 free"));
         for (String line :
                 readme.stream().filter(each -> each.startsWith("    $ ")).toList()) {
             shown.append(typeAndWait(line.substring("    $ ".length())));
         }
-        for (String line : List.of("nodes 2 free", "jobs failed", "logs demo/2", "rerun failed")) {
+        for (String line : List.of("jobs failed", "logs demo/2", "rerun failed")) {
             shown.append(typeAndWait("./corelink " + line));
         }
         assertThat(shown)
