@@ -180,11 +180,13 @@ abstract class PlatformChecks {
                 .substring(2);
         ws1.write("/home/ben/src/demo/train.py", Files.readAllBytes(BootedHost.SOURCES.resolve("src/demo/train.py")));
         ws1.run("cd /home/ben; chmod +x src/demo/train.py; ln -s /usr/bin/corelink");
-        assertThat(ws1.runAs("ben", sweep + " 2>/dev/null").lines().map(id -> id.split("/", 2)[0]))
-                .hasSize(3)
-                .containsOnly("ws1", "ws2");
+        List<String> ids = ws1.runAs("ben", sweep + " 2>/dev/null").lines().toList();
+        assertThat(ids).map(id -> id.split("/", 2)[0]).hasSize(3).containsOnly("ws1", "ws2");
         assertThat(ws2.tryAs("ben", "corelink wait mine").output())
-                .contains("(lr-1e-4) finished", "(lr-3e-4) finished", "(lr-1e-3) failed");
+                .contains(
+                        ids.get(0) + " (train.py) finished",
+                        ids.get(1) + " (train.py) finished",
+                        ids.get(2) + " (train.py) failed");
         assertThat(ws2.runAs("ben", "corelink logs $(corelink jobs -q mine failed)"))
                 .contains("Traceback");
     }
