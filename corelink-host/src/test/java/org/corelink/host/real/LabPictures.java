@@ -64,7 +64,7 @@ class LabPictures {
             browser.signIn(ws1, "anna");
             Thread.sleep(Duration.ofSeconds(130));
 
-            browser.resize(1280, 615);
+            browser.resize(1280, 700);
             browser.open(ws1, "/");
             browser.awaitText("main", "llama-lora");
             browser.awaitText("#connection", "live");
