@@ -116,7 +116,7 @@ class UserScriptsIT {
                 .containsExactly(
                         "allocation of a shared job: prints false true",
                         "two logs: exit code 0",
-                        "two logs: prints 1 echo {lr} {} {lr} {} | 2 sh unset unset",
+                        "two logs: prints 1 echo {lr} {} | 2 sh unset unset",
                         "later reservation of a busy GPU: exit code 0",
                         "end tomorrow: exit code 0",
                         "next trial after a kill: exit code 1",
