@@ -84,21 +84,27 @@ final class Tls {
         private final Closeable socket;
         private final TaskThread timer;
         private Future<?> closing;
+        private Duration limit = DEADLINE;
 
         private Deadline(Closeable socket, TaskThread timer) {
             this.socket = socket;
             this.timer = timer;
-            closing = schedule(DEADLINE);
+            closing = schedule();
         }
 
         /** Replaces the time that is left. */
-        void restart(Duration limit) {
+        void restart(Duration newLimit) {
             if (closing.cancel(false)) {
-                closing = schedule(limit);
+                limit = newLimit;
+                closing = schedule();
             }
         }
 
-        private Future<?> schedule(Duration limit) {
+        Duration limit() {
+            return limit;
+        }
+
+        private Future<?> schedule() {
             return timer.after("closing a slow connection", limit, () -> Tls.close(socket));
         }
 

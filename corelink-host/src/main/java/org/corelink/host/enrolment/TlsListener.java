@@ -149,7 +149,8 @@ final class TlsListener implements AutoCloseable {
             rejections.onRejection(
                     from.getHostAddress(),
                     deadline.isReached()
-                            ? "The connection timed out after " + Tls.DEADLINE.toSeconds() + " seconds."
+                            ? "The connection timed out after "
+                                    + deadline.limit().toSeconds() + " seconds."
                             : ErrorText.of(e));
         } finally {
             open.remove(socket);
