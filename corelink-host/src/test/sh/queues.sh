@@ -73,11 +73,16 @@ END
     exit 1
 }
 
+remove_directory() {
+    findmnt --list --noheadings --output TARGET | { grep "^$directory/" || true; } | xargs -r umount --lazy
+    rm -rf "$directory"
+}
+
 enter_directory() {
     directory=$(mktemp -d)
     (($$ == 1)) || { echo "This needs a PID namespace of its own." >&2 && exit 2; }
     # In that namespace, these are only the benchmark's processes.
-    trap '{ kill -9 -1 || true; wait; } 2>/dev/null; rm -rf "$directory"' EXIT
+    trap '{ kill -9 -1 || true; wait; } 2>/dev/null; remove_directory' EXIT
     cd "$directory" || exit
     umask 077
     export HOME=$directory XDG_STATE_HOME=$directory XDG_RUNTIME_DIR=$directory TMPDIR=$directory TS_SOCKET=$directory/tsp.socket TS_MAXCONN=1000
