@@ -32,6 +32,16 @@ final class Lab {
         }
     }
 
+    /** Lets each host resolve the names of all. */
+    static void addNames(List<RealHost> hosts) throws IOException {
+        for (RealHost host : hosts) {
+            host.run("ip neighbour flush all");
+            for (RealHost other : hosts) {
+                host.run("echo " + other.address() + " " + other.name() + " >>/etc/hosts");
+            }
+        }
+    }
+
     static void encrypt(List<RealHost> hosts) throws IOException {
         RealHost ca = hosts.getFirst();
         ca.run("corelink encrypt --gossip encrypted");

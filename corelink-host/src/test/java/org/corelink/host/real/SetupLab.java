@@ -37,11 +37,9 @@ final class SetupLab implements AutoCloseable {
             host.run("usermod -u 2001 anna; usermod -u 2002 ben; usermod -u 2003 admin");
         }
         Lab.shareHomes(hosts);
+        Lab.addNames(hosts);
         for (RealHost host : hosts) {
             prepare(host);
-            for (RealHost other : hosts) {
-                host.run("echo " + other.address() + " " + other.name() + " >>/etc/hosts");
-            }
         }
         unpackApplication(ws1);
     }
@@ -51,6 +49,12 @@ final class SetupLab implements AutoCloseable {
         // The startup cache takes longer than everything else.
         host.run("dpkg-divert --no-rename --add /opt/corelink/lib/rehearse");
         host.write("/srv/terminal.py", RealHost.resource("terminal.py"));
+    }
+
+    /** It isn't enabled yet. */
+    static void installUfw(RealHost host) throws IOException {
+        host.install("firewalls");
+        host.run("sed -i 's/^IPV6=.*/IPV6=no/; s/^IPT_SYSCTL=.*//' /etc/default/ufw; ufw logging off");
     }
 
     /** For {@link #SETUP}. */

@@ -53,9 +53,8 @@ public class SetupRepairIT {
 
     private static RealHost withUfw(RealHost host) throws IOException {
         SetupLab.prepare(host);
-        host.install("firewalls");
-        host.run("sed -i s/^IPV6=.*/IPV6=no/ /etc/default/ufw; sed -i s/^IPT_SYSCTL=.*// /etc/default/ufw; ufw logging"
-                + " off; ufw allow OpenSSH; ufw --force enable");
+        SetupLab.installUfw(host);
+        host.run("ufw allow OpenSSH; ufw --force enable");
         return host;
     }
 

@@ -297,7 +297,7 @@ class SlurmSweepIT {
         RealHost ws4 = lan.boot("ws4");
         ws4.gpus().set("count", 0);
         prepare(ws4);
-        addNames(List.of(ws1, hosts.get(1), ws3, ws4));
+        Lab.addNames(List.of(ws1, hosts.get(1), ws3, ws4));
         ws3.gpus().set("1.name", "NVIDIA GeForce RTX 3090");
         ws3.restartCoreLink();
         ws1.run("printf '# Ours\\nKillWait=45\\n' >>/etc/slurm/slurm.conf");
@@ -315,15 +315,6 @@ class SlurmSweepIT {
         lan.destroy(ws4);
     }
 
-    private static void addNames(List<RealHost> all) throws IOException {
-        for (RealHost host : all) {
-            host.run("ip neighbour flush all");
-            for (RealHost other : all) {
-                host.run("echo " + other.address() + " " + other.name() + " >>/etc/hosts");
-            }
-        }
-    }
-
     @Test
     @Order(8)
     void aLostControllerIsReplacedAndTheLabCanGoBack() throws IOException {
@@ -331,7 +322,7 @@ class SlurmSweepIT {
         lan.destroy(ws1);
         RealHost fresh = lan.bootAgain("ws1", 1);
         prepare(fresh);
-        addNames(List.of(fresh, ws2, hosts.getLast()));
+        Lab.addNames(List.of(fresh, ws2, hosts.getLast()));
         ws2.runAs("admin", "rm -f .ssh/known_hosts");
         await(() -> assertThat(ws2.run("corelink status --json")).contains("\"onlineNodeCount\":2"));
 
