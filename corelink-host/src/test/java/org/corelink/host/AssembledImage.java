@@ -35,7 +35,8 @@ final class AssembledImage {
     }
 
     static Path copyForEverybody(Path folder, Path image) throws IOException, InterruptedException {
-        String script = "cp -r \"$0\" \"$1/image\" && chmod -R a+rX \"$1\"";
+        // The class cache only fits jars with the same times.
+        String script = "cp -r --preserve=timestamps \"$0\" \"$1/image\" && chmod -R a+rX \"$1\"";
         assertThat(Shell.run("bash", "-c", script, image.toString(), folder.toString()))
                 .isEqualToIgnoringWhitespace("0");
         return folder.resolve("image");

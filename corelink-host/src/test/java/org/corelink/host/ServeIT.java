@@ -117,10 +117,12 @@ class ServeIT {
         assertThat(server.waitFor()).isEqualTo(3);
     }
 
-    /** The files of this copy are of another time. */
     @Test
     void cacheOfClassesThatDoesNotFitIsSaidInOneLineAndTheConsoleStarts() throws Exception {
-        Process server = serve(AssembledImage.copyForEverybody(data), FreePorts.pair());
+        Path image = AssembledImage.copyForEverybody(data);
+        assertThat(Shell.run("sh", "-c", "touch \"$0\"/lib/*.jar", image.toString()))
+                .isEqualTo("\n0");
+        Process server = serve(image, FreePorts.pair());
         assertThat(readUntil(server, "Ctrl-C").lines().filter(line -> line.contains("cache")))
                 .singleElement()
                 .asString()

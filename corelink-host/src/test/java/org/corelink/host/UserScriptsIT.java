@@ -152,9 +152,8 @@ class UserScriptsIT {
     }
 
     private static Path copy(String release, Path directory) throws Exception {
-        Path image = directory.resolve("image-" + release);
-        shell("cp -r '" + Artifacts.applicationOf(release) + "' \"$0\"; chmod -R a+rX \"$0\"", image);
-        return image;
+        Path parent = Files.createDirectory(directory.resolve("image-" + release));
+        return AssembledImage.copyForEverybody(parent, Artifacts.applicationOf(release));
     }
 
     private static void shell(String script, Path path) throws IOException, InterruptedException {

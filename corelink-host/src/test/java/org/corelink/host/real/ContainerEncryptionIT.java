@@ -38,7 +38,7 @@ class ContainerEncryptionIT {
         servicePid = gpu1.run(SERVICE_PID);
         gpu2 = lan.boot("gpu2");
         DockerEngine.start(gpu2);
-        gpu2.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+        gpu2.installCoreLink();
         gpu2.write(
                 "/root/docker.sh", Files.readString(BootedHost.SOURCES.resolve("corelink-host/src/test/sh/docker.sh")));
         gpu2.run("""

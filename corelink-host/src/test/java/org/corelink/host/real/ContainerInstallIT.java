@@ -36,7 +36,7 @@ class ContainerInstallIT {
         lan = new RealLan(directory);
         host = lan.boot("gpu1");
         DockerEngine.start(host);
-        host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+        host.installCoreLink();
         host.write(
                 "/root/docker.sh", Files.readString(BootedHost.SOURCES.resolve("corelink-host/src/test/sh/docker.sh")));
         host.run("""

@@ -181,7 +181,7 @@ class DailyGuidesIT {
         RealHost spare = lan.boot("spare");
         spare.write("/etc/sudoers.d/test", ADMIN + " ALL=(ALL) NOPASSWD: ALL\n");
         spare.write("/root/backup", backup);
-        spare.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+        spare.installCoreLink();
         spare.run("hostname ws1; echo '127.0.1.1 ws1' >>/etc/hosts");
         spare.run("base64 --decode backup >~admin/corelink-backup.tar.gz");
         spare.runAs(ADMIN, commands.getLast());

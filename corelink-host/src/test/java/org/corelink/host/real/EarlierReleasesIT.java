@@ -54,6 +54,8 @@ class EarlierReleasesIT {
         Path image = FORMER.resolve("corelink-host/target/corelink");
         try (RealLan lan = new RealLan(directory)) {
             RealHost host = lan.boot("ws1");
+            StartupCaches.offer(host);
+            StartupCaches.offer(host, "former", image);
             host.write("/root/former.deb", formerPackage(image, directory));
             host.write("/root/current.deb", Files.readAllBytes(DebianPackage.file()));
             host.run("""

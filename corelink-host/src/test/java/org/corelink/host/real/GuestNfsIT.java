@@ -94,8 +94,7 @@ class GuestNfsIT {
         host.runAs("admin", "corelink get-ca >steps; grep -oE 'sudo (tee|chmod) .*' steps >commands; . ./commands");
         assertThat(host.runAs("ben", "cat /usr/local/share/ca-certificates/corelink.crt"))
                 .contains("BEGIN CERTIFICATE");
-        host.run("dpkg --purge corelink; rm -r /var/lib/corelink; echo path-exclude=/opt/corelink/lib/rehearse"
-                + " >/etc/dpkg/dpkg.cfg.d/quick");
+        host.run("dpkg --purge corelink; rm -r /var/lib/corelink");
         host.write("/srv/homes/admin/corelink.deb", Files.readAllBytes(DebianPackage.file()));
         assertThat(host.runAs(
                         "admin",

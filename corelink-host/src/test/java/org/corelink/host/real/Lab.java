@@ -77,6 +77,8 @@ final class Lab {
                         version))
                 .endsWith("\n0");
         for (RealHost host : hosts) {
+            StartupCaches.offer(host);
+            StartupCaches.offer(host, commit, Artifacts.applicationOf(commit));
             host.write("/root/former.deb", Files.readAllBytes(directory.resolve("corelink.deb")));
             host.write("/root/current.deb", Files.readAllBytes(DebianPackage.file()));
         }
@@ -84,6 +86,6 @@ final class Lab {
 
     /** {@code name} is {@code former} or {@code current}. */
     static void install(RealHost host, String name) throws IOException {
-        host.run("dpkg --path-exclude=/opt/corelink/lib/rehearse --force-confold --install " + name + ".deb");
+        host.run("dpkg --force-confold --install " + name + ".deb");
     }
 }

@@ -22,7 +22,7 @@ class LocalCommandsOnHostIT {
         try (RealLan lan = new RealLan(directory)) {
             RealHost host = lan.boot("gpu1");
             DockerEngine.start(host);
-            host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+            host.installCoreLink();
             host.run("useradd --user-group --groups corelink-viewer --shell /bin/bash carl; systemctl start corelink");
             await(() -> assertThat(host.run(AS_CARL + "status")).contains("systemd service"));
             assertThat(host.run(AS_CARL + "nodes")).contains("1 node: 1 online");

@@ -41,7 +41,7 @@ abstract class PlatformChecks {
         assertThat(ws2.run("cat /etc/debian_version")).startsWith("11.");
         List<RealHost> hosts = List.of(ws1, ws2);
         Lab.shareHomes(hosts);
-        ws1.installCoreLink();
+        ws1.installPackage();
         ws1.run("test -s /opt/corelink/runtime/lib/corelink.aot");
         ws1.restartCoreLink();
         ws2.startCoreLink();

@@ -29,7 +29,8 @@ class QuickstartIT {
                 Browser browser = new Browser()) {
             RealHost ws1 = lan.boot("ws1");
             ws1.write("/root/corelink.deb", Files.readAllBytes(DebianPackage.file()));
-            ws1.run("dpkg --path-exclude=/opt/corelink/lib/rehearse --install corelink.deb");
+            StartupCaches.offer(ws1);
+            ws1.run("dpkg --install corelink.deb");
             ws1.runAs(USER, "ln -s /usr/bin/corelink corelink");
             ws1.gpus().addProcess(0, ws1.spawn("ben", "sleep 3600"));
 

@@ -224,15 +224,20 @@ final class RealHost {
 
     /** Installs the Debian package and starts the service. */
     void startCoreLink() throws IOException {
-        installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
-        StartupCaches.copyTo(this);
+        installCoreLink();
         restartCoreLink();
     }
 
     /** Installs the Debian package and enables the service, but does not start it. */
-    void installCoreLink(String... dpkgOptions) throws IOException {
+    void installCoreLink() throws IOException {
+        StartupCaches.offer(this);
+        installPackage();
+    }
+
+    /** The same, but the package makes its own class caches unless the host has {@link StartupCaches}. */
+    void installPackage() throws IOException {
         write("/root/corelink.deb", Files.readAllBytes(DebianPackage.file()));
-        run("dpkg " + String.join(" ", dpkgOptions) + " --install corelink.deb; rm corelink.deb");
+        run("dpkg --install corelink.deb; rm corelink.deb");
         run("systemctl enable corelink");
     }
 

@@ -112,7 +112,7 @@ class RunnerUnitIT {
         String second = host.runAs("anna", "corelink run -d true");
         String runner = runner();
 
-        host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+        host.installCoreLink();
         // As after an upgrade of Bash.
         host.run("cp -p /bin/bash /bin/bash.new; mv /bin/bash.new /bin/bash");
         needrestart.run();

@@ -46,8 +46,7 @@ final class SetupLab implements AutoCloseable {
 
     static void prepare(RealHost host) throws IOException {
         host.run("groupdel corelink-admin; groupdel corelink-viewer");
-        // The startup cache takes longer than everything else.
-        host.run("dpkg-divert --no-rename --add /opt/corelink/lib/rehearse");
+        StartupCaches.offer(host);
         host.write("/srv/terminal.py", RealHost.resource("terminal.py"));
     }
 

@@ -67,7 +67,6 @@ class SharedCloneIT {
             assertThat(newer.runAs("anna", IN_CLONE + "./corelink --version")).startsWith("CoreLink");
             assertThat(newer.runAs("anna", IN_CLONE + "rm -r corelink-host/target/apps/*2.17; ./corelink package"))
                     .contains("glibc 2.17 or later");
-            older.run("dpkg-divert --no-rename --add /opt/corelink/lib/rehearse");
             assertThat(newer.runAs("anna", IN_CLONE + "./corelink setup --yes root@" + older.address()))
                     .contains("1 node is online and encrypted")
                     .doesNotContain("making the package");
@@ -94,7 +93,7 @@ class SharedCloneIT {
         assertThat(newer.runAs("anna", IN_CLONE + "./corelink package"))
                 .contains("Using /usr/lib/jvm/")
                 .containsPattern("runs on \\w+ with glibc 2\\.(3[89]|4)");
-        older.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+        older.installCoreLink();
         for (String command : List.of("dpkg --install", "apt-get install --yes --allow-downgrades")) {
             RealHost.Result result = older.tryAs("root", command + " /home/anna/corelink/target/corelink.deb");
             assertThat(result.output()).contains("libc6 (>= 2.");

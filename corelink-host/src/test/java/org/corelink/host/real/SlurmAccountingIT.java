@@ -24,7 +24,7 @@ class SlurmAccountingIT {
     void accountsApplyAndForgottenJobsHaveTheirResults(@TempDir Path directory) throws IOException {
         try (RealLan lan = new RealLan(directory)) {
             RealHost host = lan.boot("gpu1");
-            host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+            host.installCoreLink();
             host.install("slurm");
             host.install("slurmdbd");
             host.run(DATABASE);

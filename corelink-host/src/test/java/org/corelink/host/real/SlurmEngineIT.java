@@ -30,7 +30,7 @@ class SlurmEngineIT {
     static void boot(@TempDir Path directory) throws IOException {
         lan = new RealLan(directory);
         host = lan.boot("gpu1");
-        host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+        host.installCoreLink();
         slurm = Slurm.start(host, true);
         slurm.setQueue("slurm");
     }

@@ -36,7 +36,7 @@ class SystemdHostIT {
         host.addDisk("/dev/nvme1n1", "/data", 2);
         host.addDisk("/dev/nvme2n1", "/home/scratch", 1);
         host.run(ADD_NIC);
-        host.installCoreLink();
+        host.installPackage();
         host.restartCoreLink();
     }
 

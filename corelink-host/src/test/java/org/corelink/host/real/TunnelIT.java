@@ -47,7 +47,7 @@ class TunnelIT {
             host.run("mkdir -p /dev/net; mknod /dev/net/tun c 10 200; umask 077; wg genkey >key");
             host.run("ip route replace default dev eth0");
             host.gpus().addProcess(0, host.spawn("anna", "sleep 3600"));
-            host.installCoreLink("--path-exclude=/opt/corelink/lib/rehearse");
+            host.installCoreLink();
             HOSTS.add(host);
         }
     }

@@ -57,7 +57,7 @@ class TwoNodeClusterIT {
 
     /** Follows the manual. */
     private static void formCluster() throws IOException {
-        gpu1.installCoreLink();
+        gpu1.installPackage();
         gpu2.installCoreLink();
         gpu1.run("corelink --seal --gossip sealed --data /var/lib/corelink");
         gpu1.restartCoreLink();
