@@ -206,7 +206,7 @@ class SweepCommandsIT extends SharedQueueHost {
         List<String> again = lines("0", recipe(recipes, "corelink rerun --all", ids) + " --yes 2>/dev/null");
         lines("0", "corelink wait " + String.join(" ", again));
         assertThat(lines("0", recipe(recipes, "corelink logs --all", again)))
-                .map(line -> line.split(" ", 2)[0])
+                .map(line -> line.substring(line.lastIndexOf(' ') + 1))
                 .containsExactly("1e-2", "0.5", "12");
     }
 
