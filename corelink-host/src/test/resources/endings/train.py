@@ -10,7 +10,7 @@ import time
 
 def load(ready):
     signal.signal(signal.SIGTERM, lambda *_: os._exit(1))
-    ready.set()
+    ready.send(True)
     while True:
         time.sleep(1)
 
@@ -35,10 +35,11 @@ def train(options):
     if not options.no_handler:
         signal.signal(signal.SIGTERM, lambda *_: stopping.append(True))
     context = multiprocessing.get_context(options.loader)
-    ready = context.Event()
+    # An Event would hang if the loader were killed with its lock.
+    report, ready = context.Pipe(duplex=False)
     loader = context.Process(target=load, args=(ready,), daemon=True)
     loader.start()
-    while not ready.wait(0.1):
+    while not report.poll(0.1):
         assert loader.is_alive()
     writer = context.Process(target=write_in_background)
     if options.save == "writer":
