@@ -7,7 +7,7 @@ import org.corelink.host.ProcessTrees.Way;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** However a job is ended, its training saves, nothing new starts, and it exits promptly. {@link RealEndingsIT} has the long trees. */
 @NeedsRoot
@@ -18,8 +18,12 @@ class EndingTableIT extends SharedQueueHost {
         return 16;
     }
 
+    List<Way> ways() {
+        return List.of(Way.values());
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("ways")
     void everyTreeEndsWell(Way way) throws Exception {
         List<Tree> trees =
                 ProcessTrees.all().stream().filter(tree -> !tree.is("long")).toList();

@@ -26,7 +26,7 @@ class ForkyClientIT extends OtherTools {
     class Endings extends JobEndingIT {}
 
     @Nested
-    class EndingTable extends EndingTableIT {}
+    class EndingTable extends ClientEndingTable {}
 
     @Nested
     class Sweeps extends SweepCommandsIT {}

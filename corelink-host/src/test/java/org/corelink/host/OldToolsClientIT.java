@@ -23,7 +23,7 @@ class OldToolsClientIT extends OtherTools {
     class Endings extends JobEndingIT {}
 
     @Nested
-    class EndingTable extends EndingTableIT {}
+    class EndingTable extends ClientEndingTable {}
 
     @Nested
     class Sweeps extends SweepCommandsIT {}
