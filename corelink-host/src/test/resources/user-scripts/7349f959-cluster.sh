@@ -69,7 +69,7 @@ echo 'echo ws2' | quiet on_ws2 tee /srv/own/train.sh
 (cd /srv/own && text 'node with another script' corelink run --node ws2 sh train.sh)
 
 await_gpus 4 free ws2
-quiet on_ws2 corelink reserve --node ws2 --gpu 0-3 --for 3d
+quiet on_ws2 -u ben corelink reserve --node ws2 --gpu 0-3 --for 3d
 await_gpus 0 free
 text 'any node, where one is reserved for days' node_of --node any true
 quiet corelink kill --yes mine

@@ -7,13 +7,13 @@ import java.util.stream.Stream;
 
 /** Gives a host the class caches of a build whenever dpkg has installed that build, because making its own takes longer than most tests. */
 final class StartupCaches {
-    private static final String DIRECTORY = "/var/lib/startup-caches/";
+    private static final String DIRECTORY = "/var/local/startup-caches/";
 
     /** Each build has a directory with its caches, its jar of the command line, and a script that sets the times of all jars. */
     private static final String HOOK = """
         [ -e /opt/corelink/runtime/release ] && [ ! -e /opt/corelink/runtime/lib/corelink.aot ] || exit 0
         cd /opt/corelink
-        for build in /var/lib/startup-caches/*/; do
+        for build in /var/local/startup-caches/*/; do
             if cmp -s "$build"/lib/corelink-host*.jar lib/corelink-host*.jar; then
                 cp -rlf "$build/runtime" . && sh "$build/set-times"
             fi
