@@ -75,5 +75,6 @@ text 'any node, where one is reserved for days' node_of --node any true
 quiet corelink kill --yes mine
 
 quiet sudo corelink evict ws2
+# As long as it still counts as online, 0.03.2 reports a success.
+await_gpus 4 offline
 text 'setup after an eviction' setup
-text 'nodes after that' eval "corelink status --json | jq '.. | .onlineNodeCount? // empty'"

@@ -45,7 +45,11 @@ class SetupBenchmark {
     }
 
     private static void timeLogs(RealHost host) throws IOException {
-        host.runAs("anna", "corelink run -d --node any --param n=1..200 echo {n} >ids; corelink wait $(cat ids)");
+        // Jobs that end immediately would all stay on this node.
+        host.runAs("anna", """
+            corelink run -d --node any --param n=1..200 sh -c 'until [ -e go ]; do sleep 1; done; echo {n}' >ids
+            touch go; corelink wait $(cat ids)
+            """);
         assertThat(host.runAs("anna", "cut -d / -f 1 ids | sort -u")).hasLineCount(3);
         for (String command : List.of(
                 "corelink logs --all --tail 1 sweep:$(head -n 1 ids)",
