@@ -2,6 +2,7 @@
  * in the order of this machine, which may change at any time. The monotonic clock is left alone. */
 #define _GNU_SOURCE
 #include <fcntl.h>
+#include <pthread.h>
 #include <stdlib.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
@@ -53,4 +54,16 @@ time_t time(time_t *now)
         *now = read.tv_sec;
     }
     return read.tv_sec;
+}
+
+/* The kernel compares a deadline with the real clock. If that is ahead, every wait ends at once, and Java's idle workers spin. */
+int pthread_cond_timedwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex, const struct timespec *restrict deadline)
+{
+    /* glibc has no function that returns a condition's clock, and keeps it in this bit. */
+    if (condition->__data.__wrefs & 2) {
+        return pthread_cond_clockwait(condition, mutex, CLOCK_MONOTONIC, deadline);
+    }
+    struct timespec real = *deadline;
+    real.tv_sec -= seconds ? *seconds : 0;
+    return pthread_cond_clockwait(condition, mutex, CLOCK_REALTIME, &real);
 }
