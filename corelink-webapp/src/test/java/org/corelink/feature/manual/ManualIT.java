@@ -20,7 +20,8 @@ class ManualIT extends SharedConsole {
         "console.html#Search, query.html, h1",
         "jobs.html#Exit_codes, queue.html#Exit_codes, #Exit_codes",
         "job-tracking.html#job-states, job-tracking.html#job-states, :target + #Job_states",
-        "cluster.html#Turn_on_encryption, cluster.html#Turn_on_encryption, #Turn_on_encryption",
+        "cluster.html#Turn_on_encryption, encryption.html#Turn_on_encryption, #Turn_on_encryption",
+        "cluster.html#Run_setup, cluster.html#Run_setup, #Run_setup",
         "hacking.html, contributing.html, #Build"
     })
     void urlOfAnEarlierManualLeadsToTheSection(String old, String current, String heading) throws Exception {
