@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
@@ -57,6 +58,7 @@ class JobRecordsTrialIT {
                     commands.add(submit(nodes.get(job % 2), job, random.nextInt(81) / 10.0));
                     var _ = commands.getLast().onExit().thenRun(slot::release);
                     if (job == JOBS / 2) {
+                        awaitSubmissions(alpha, job);
                         stopped = Instant.now();
                         alpha.restart();
                         restarted = Instant.now();
@@ -109,6 +111,17 @@ class JobRecordsTrialIT {
             node.serve();
         }
         alpha.await("both nodes", online -> online.size() == 2);
+    }
+
+    /** A command that starts while its server is down is refused, so the restart waits for those that are still starting. */
+    private static void awaitSubmissions(ServedNode alpha, int lastJob) {
+        List<String> names = IntStream.rangeClosed(0, lastJob / 2)
+                .mapToObj(job -> 2 * job + ".sh")
+                .toList();
+        eventually(() -> assertThat(new ObjectMapper()
+                        .readTree(alpha.api("jobs?period=24h"))
+                        .findValuesAsText("name"))
+                .containsAll(names));
     }
 
     private static int exitCode(int job) {
