@@ -1,6 +1,8 @@
 package org.corelink.host.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,12 +15,18 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.LocalDate;
 import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.corelink.testing.NeedsRoot;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -62,6 +70,9 @@ class RecordedReleasesIT {
                 checkSavedCa(release, alpha);
             }
             SoftAssertions found = new SoftAssertions();
+            if (releasesWithDisplays().contains(release)) {
+                checkSettingsAndHistory(alpha, found);
+            }
             first.check("sealed", found);
             joined.check("sealed", found);
             checkAccess(alpha, beta, found);
@@ -174,53 +185,57 @@ class RecordedReleasesIT {
                 .toList();
     }
 
-    @ParameterizedTest
-    @MethodSource("releasesWithDisplays")
-    void settingsAndHistoryAreComplete(Path release) throws Exception {
-        try (RecordedNode alpha = new RecordedNode(release, "alpha", folder, null)) {
-            String token = Files.readAllLines(alpha.file("home/anna/.corelink/data/alpha/api-tokens"))
-                    .getLast()
-                    .split(" ", -1)[0];
-            alpha.serve();
-            String cluster = "/api/v1/cluster";
-            alpha.await("read its GPUs", () -> read(alpha, cluster).contains("RTX A6000"));
-            LocalDate day =
-                    LocalDate.parse(alpha.recorded("time").substring(0, 10)).minusDays(1);
-            SoftAssertions found = new SoftAssertions();
-            found.assertThat(read(alpha, cluster)).as("labels").contains("\"rack\"", "\"team\"", "\"site\"", "berlin");
-            found.assertThat(read(alpha, "/api/v1/reservations")).contains("\"anna\"", "thesis run");
-            found.assertThat(read(alpha, "/api/v1/people.csv?period=" + YearMonth.from(day)))
-                    .contains(day + ",", ",alpha,anna,0.");
-            found.assertThat(read(
-                            alpha, "/api/v1/nodes/" + alpha.recorded("alpha.id") + "/history?from=" + day + "T23:57Z"))
-                    .as("stored readings")
-                    .contains("97", "88");
-            found.assertThat(read(alpha, "/api/v1/events"))
-                    .as("GPU 0 is still hot")
-                    .contains("limited", "gpu-hot")
-                    .doesNotContain("gpu-cool");
-            found.assertThat(read(alpha, "/api/v1/sites")).contains("\"lab\"");
-            found.assertThat(alpha.ask(HERE, "/notifications", "--header", "Cookie: " + alpha.recorded("alpha.cookie")))
-                    .as("alerts")
-                    .contains("hot", "busy", "10.78.0.12")
-                    .endsWith(OK);
-            found.assertThat(manage(alpha, "displays")).contains("lobby");
-            found.assertThat(alpha.ask(HERE, alpha.recorded("alpha.display"), "--location", "--cookie-jar", "/tmp/jar"))
-                    .as("wall display")
-                    .endsWith(OK);
-            found.assertThat(alpha.ask(HERE, "/manager/text/resample", "--header", "Authorization: Bearer " + token))
-                    .as("operator with a token")
-                    .startsWith("OK")
-                    .endsWith(OK);
-            found.assertAll();
+    private static void checkSettingsAndHistory(RecordedNode alpha, SoftAssertions found) throws Exception {
+        String token = Files.readAllLines(alpha.file("home/anna/.corelink/data/alpha/api-tokens"))
+                .getLast()
+                .split(" ", -1)[0];
+        String cluster = "/api/v1/cluster";
+        alpha.await("read its GPUs", () -> read(alpha, cluster).contains("RTX A6000"));
+        LocalDate day = LocalDate.parse(alpha.recorded("time").substring(0, 10)).minusDays(1);
+        found.assertThat(read(alpha, cluster)).as("labels").contains("\"rack\"", "\"team\"", "\"site\"", "berlin");
+        found.assertThat(read(alpha, "/api/v1/reservations")).contains("\"anna\"", "thesis run");
+        found.assertThat(read(alpha, "/api/v1/people.csv?period=" + YearMonth.from(day)))
+                .contains(day + ",", ",alpha,anna,0.");
+        found.assertThat(
+                        read(alpha, "/api/v1/nodes/" + alpha.recorded("alpha.id") + "/history?from=" + day + "T23:57Z"))
+                .as("stored readings")
+                .contains("97", "88");
+        found.assertThat(read(alpha, "/api/v1/events"))
+                .as("GPU 0 is still hot")
+                .contains("limited", "gpu-hot")
+                .doesNotContain("gpu-cool");
+        found.assertThat(read(alpha, "/api/v1/sites")).contains("\"lab\"");
+        found.assertThat(alpha.ask(HERE, "/notifications", "--header", "Cookie: " + alpha.recorded("alpha.cookie")))
+                .as("alerts")
+                .contains("hot", "busy", "10.78.0.12")
+                .endsWith(OK);
+        found.assertThat(manage(alpha, "displays")).contains("lobby");
+        found.assertThat(alpha.ask(HERE, alpha.recorded("alpha.display"), "--location", "--cookie-jar", "/tmp/jar"))
+                .as("wall display")
+                .endsWith(OK);
+        found.assertThat(alpha.ask(HERE, "/manager/text/resample", "--header", "Authorization: Bearer " + token))
+                .as("operator with a token")
+                .startsWith("OK")
+                .endsWith(OK);
+    }
+
+    /** The rules' delays take minutes, so all releases wait at once. */
+    @Test
+    void alertsAreSentOnce() throws Exception {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            List<Executable> results = new ArrayList<>();
+            for (Path release : releasesWithDisplays()) {
+                Future<?> check =
+                        threads.submit(() -> assertDoesNotThrow(() -> checkAlerts(release), release::toString));
+                results.add(check::get);
+            }
+            assertAll(results);
         }
     }
 
     /** GPU 0 is hot, which was sent. It is also busy, which quiet hours have held back, and an administrator can have silenced. */
-    @ParameterizedTest
-    @MethodSource("releasesWithDisplays")
-    void alertsAreSentOnce(Path release) throws Exception {
-        try (RecordedNode alpha = new RecordedNode(release, "alpha", folder, null)) {
+    private void checkAlerts(Path release) throws Exception {
+        try (RecordedNode alpha = new RecordedNode(release, "alpha", folder.resolve(release.getFileName()), null)) {
             Path data = alpha.file("home/anna/.corelink/data/alpha");
             boolean isSilent = Files.readString(data.resolve("audit.log")).contains("silence");
             replace(data.resolve("alerts"), "quiet .*", "");
