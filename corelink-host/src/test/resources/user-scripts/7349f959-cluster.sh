@@ -9,7 +9,7 @@ quiet() { "$@" >&2; }
 
 setup() {
     local command=/srv/app/opt/corelink/bin/corelink
-    CORELINK_COMMAND=$command quiet "$command" setup --yes --package /srv/corelink.deb "$@" ws1 ws2
+    CORELINK_COMMAND=$command quiet "$command" setup --yes --package /srv/corelink.deb ws1 ws2
 }
 
 # shellcheck disable=SC2029 # The words are quoted for the other shell.

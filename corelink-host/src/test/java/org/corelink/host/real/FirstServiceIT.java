@@ -14,14 +14,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** A user tries CoreLink without root, and then installs the service. */
 @RealPrograms("systemd")
 class FirstServiceIT {
-    private static final String INSTALL =
-            "SUDO_USER=anna dpkg --path-exclude=/opt/corelink/lib/rehearse --install corelink.deb";
+    private static final String INSTALL = "SUDO_USER=anna dpkg --install corelink.deb";
     private static final String RUN = "corelink run --no-wait %s -- true";
 
     @Test
     void serviceContinuesAsTheUsersNodeAndCommandsFindIt(@TempDir Path directory) throws IOException {
         try (RealLan lan = new RealLan(directory)) {
             RealHost host = lan.boot("ws1");
+            StartupCaches.offer(host);
             host.write("/root/corelink.deb", Files.readAllBytes(DebianPackage.file()));
             host.run(INSTALL);
             long annas = serve(host, "anna");

@@ -32,12 +32,13 @@ final class Lab {
         }
     }
 
-    /** Lets each host resolve the names of all. */
+    /** Lets each host resolve the names of all, also after one was replaced. */
     static void addNames(List<RealHost> hosts) throws IOException {
         for (RealHost host : hosts) {
             host.run("ip neighbour flush all");
             for (RealHost other : hosts) {
-                host.run("echo " + other.address() + " " + other.name() + " >>/etc/hosts");
+                host.run("sed -i '/^10.* %2$s$/d' /etc/hosts; echo %1$s %2$s >>/etc/hosts"
+                        .formatted(other.address(), other.name()));
             }
         }
     }
@@ -66,20 +67,26 @@ final class Lab {
                 + "; umask 077; echo 'user-mail {user}@lab.example smtp=127.0.0.1:2525' >alerts");
     }
 
-    /** Puts the package of a release at {@code /root/former.deb} on each host, and this build's at {@code /root/current.deb}. */
+    /**
+     * Puts the package of a release at {@code /root/former.deb} on each host, and this build's at {@code /root/current.deb}. The
+     * directory keeps the former for the next call, so each release needs its own.
+     */
     static void providePackages(List<RealHost> hosts, String commit, String version, Path directory)
             throws IOException, InterruptedException {
         Path sources = Artifacts.sourcesOf(commit);
-        assertThat(Shell.run(
-                        sources + "/corelink-host/src/test/sh/package-build",
-                        sources + "/corelink-host/target/corelink",
-                        directory.toString(),
-                        version))
-                .endsWith("\n0");
+        Path former = directory.resolve("corelink.deb");
+        if (!Files.exists(former)) {
+            assertThat(Shell.run(
+                            sources + "/corelink-host/src/test/sh/package-build",
+                            sources + "/corelink-host/target/corelink",
+                            directory.toString(),
+                            version))
+                    .endsWith("\n0");
+        }
         for (RealHost host : hosts) {
             StartupCaches.offer(host);
             StartupCaches.offer(host, commit, Artifacts.applicationOf(commit));
-            host.write("/root/former.deb", Files.readAllBytes(directory.resolve("corelink.deb")));
+            host.write("/root/former.deb", Files.readAllBytes(former));
             host.write("/root/current.deb", Files.readAllBytes(DebianPackage.file()));
         }
     }

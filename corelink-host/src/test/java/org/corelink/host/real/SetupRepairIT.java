@@ -43,7 +43,7 @@ public class SetupRepairIT {
         ws3 = withUfw(lan.boot("ws3"));
         SetupLab.unpackApplication(ws2);
         ws2.runAs("admin", "mkdir .ssh; echo 'StrictHostKeyChecking accept-new' >.ssh/config");
-        updateNames();
+        Lab.addNames(hosts());
     }
 
     @AfterAll
@@ -60,16 +60,6 @@ public class SetupRepairIT {
 
     private static List<RealHost> hosts() {
         return List.of(ws1, ws2, ws3);
-    }
-
-    private static void updateNames() throws IOException {
-        for (RealHost host : hosts()) {
-            host.run("ip neighbour flush all");
-            for (RealHost other : hosts()) {
-                host.run("sed -i '/^10.* %2$s$/d' /etc/hosts; echo %1$s %2$s >>/etc/hosts"
-                        .formatted(other.address(), other.name()));
-            }
-        }
     }
 
     private static void pasteFirewallAdvice(String output, int commands) throws IOException {
@@ -173,7 +163,7 @@ public class SetupRepairIT {
                 .doesNotContain("corelink serve");
         assertThat(ws3.tryAs("root", "corelink invite").output()).contains("setup --new-ca");
         ws1 = withUfw(lan.bootAgain("ws1", 7));
-        updateNames();
+        Lab.addNames(hosts());
         assertThat(ws3.run("grep -c '^Subject:.*ws1: Offline' mail")).isEqualTo("1");
         String subnet = ws1.address().replaceFirst("[0-9]+$", "0/24");
         ws1.run(String.join("; ", DocumentedCommands.under("network.md", "## Ports"))
@@ -211,7 +201,7 @@ public class SetupRepairIT {
             }; }\
             """);
         ws1.run("systemctl restart nftables");
-        updateNames();
+        Lab.addNames(hosts());
         ws2.runAs("admin", "ssh-keygen -R ws1");
 
         assertThat(expect(3, type(ws2, "corelink setup ws1"))).contains("already has an encrypted cluster");

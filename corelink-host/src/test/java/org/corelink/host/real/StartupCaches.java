@@ -13,7 +13,7 @@ final class StartupCaches {
     private static final String HOOK = """
         [ -e /opt/corelink/runtime/release ] && [ ! -e /opt/corelink/runtime/lib/corelink.aot ] || exit 0
         cd /opt/corelink
-        for build in /var/local/startup-caches/*/; do
+        for build in "${0%/*}"/*/; do
             if cmp -s "$build"/lib/corelink-host*.jar lib/corelink-host*.jar; then
                 cp -rlf "$build/runtime" . && sh "$build/set-times"
             fi
