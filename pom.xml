@@ -49,6 +49,8 @@
     <benchmark.jvm>java</benchmark.jvm>
     <!-- Most tests end before the second compiler pays off. -->
     <test.jvm.options>-Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED</test.jvm.options>
+    <!-- Outside the quick suite, the unit tests are long simulations, so ./verify turns it back on for them. -->
+    <unit.jvm.options/>
     <!-- ./verify compiles and runs the tests of the modules beside each other, and skips those of the others. -->
     <maven.test.skip>false</maven.test.skip>
     <skipTests>false</skipTests>

@@ -173,7 +173,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>@{argLine} ${test.jvm.options}</argLine>
+          <argLine>@{argLine} ${test.jvm.options} ${unit.jvm.options}</argLine>
           <skip>${skip.webapp.tests}</skip>
           <!-- Some classes wait for child processes. -->
           <forkCount>2</forkCount>

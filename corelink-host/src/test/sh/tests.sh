@@ -112,7 +112,8 @@ test_classes() {
     # The WAR of the assembled application starts faster, because it has a class cache.
     build -pl "corelink-$1" -Dimage.directory="$image" -Dcorelink.war.exploded="$image/war" -Dtest.jvm="${TEST_JVM:-}" \
         -Dmaven.main.skip -Dmaven.resources.skip -Dexec.skip -Djandex.skip -Dmaven.test.failure.ignore -Dunit.forks=1 \
-        ${forks:+"-Dintegration.forks=$forks"} -Dcorelink.suite="$suite" -Dtest="$unit" -Dit.test="$integration" \
+        -Dunit.jvm.options=-XX:TieredStopAtLevel=4 ${forks:+"-Dintegration.forks=$forks"} \
+        -Dcorelink.suite="$suite" -Dtest="$unit" -Dit.test="$integration" \
         -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false \
         "${options[@]}" surefire:test@default-test failsafe:integration-test@default failsafe:verify@default
 }
