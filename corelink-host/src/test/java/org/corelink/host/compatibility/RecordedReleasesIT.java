@@ -70,9 +70,6 @@ class RecordedReleasesIT {
                 checkSavedCa(release, alpha);
             }
             SoftAssertions found = new SoftAssertions();
-            if (releasesWithDisplays().contains(release)) {
-                checkSettingsAndHistory(alpha, found);
-            }
             first.check("sealed", found);
             joined.check("sealed", found);
             checkAccess(alpha, beta, found);
@@ -185,38 +182,46 @@ class RecordedReleasesIT {
                 .toList();
     }
 
-    private static void checkSettingsAndHistory(RecordedNode alpha, SoftAssertions found) throws Exception {
-        String token = Files.readAllLines(alpha.file("home/anna/.corelink/data/alpha/api-tokens"))
-                .getLast()
-                .split(" ", -1)[0];
-        String cluster = "/api/v1/cluster";
-        alpha.await("read its GPUs", () -> read(alpha, cluster).contains("RTX A6000"));
-        LocalDate day = LocalDate.parse(alpha.recorded("time").substring(0, 10)).minusDays(1);
-        found.assertThat(read(alpha, cluster)).as("labels").contains("\"rack\"", "\"team\"", "\"site\"", "berlin");
-        found.assertThat(read(alpha, "/api/v1/reservations")).contains("\"anna\"", "thesis run");
-        found.assertThat(read(alpha, "/api/v1/people.csv?period=" + YearMonth.from(day)))
-                .contains(day + ",", ",alpha,anna,0.");
-        found.assertThat(
-                        read(alpha, "/api/v1/nodes/" + alpha.recorded("alpha.id") + "/history?from=" + day + "T23:57Z"))
-                .as("stored readings")
-                .contains("97", "88");
-        found.assertThat(read(alpha, "/api/v1/events"))
-                .as("GPU 0 is still hot")
-                .contains("limited", "gpu-hot")
-                .doesNotContain("gpu-cool");
-        found.assertThat(read(alpha, "/api/v1/sites")).contains("\"lab\"");
-        found.assertThat(alpha.ask(HERE, "/notifications", "--header", "Cookie: " + alpha.recorded("alpha.cookie")))
-                .as("alerts")
-                .contains("hot", "busy", "10.78.0.12")
-                .endsWith(OK);
-        found.assertThat(manage(alpha, "displays")).contains("lobby");
-        found.assertThat(alpha.ask(HERE, alpha.recorded("alpha.display"), "--location", "--cookie-jar", "/tmp/jar"))
-                .as("wall display")
-                .endsWith(OK);
-        found.assertThat(alpha.ask(HERE, "/manager/text/resample", "--header", "Authorization: Bearer " + token))
-                .as("operator with a token")
-                .startsWith("OK")
-                .endsWith(OK);
+    @ParameterizedTest
+    @MethodSource("releasesWithDisplays")
+    void settingsAndHistoryAreComplete(Path release) throws Exception {
+        try (RecordedNode alpha = new RecordedNode(release, "alpha", folder, null)) {
+            String token = Files.readAllLines(alpha.file("home/anna/.corelink/data/alpha/api-tokens"))
+                    .getLast()
+                    .split(" ", -1)[0];
+            alpha.serve();
+            String cluster = "/api/v1/cluster";
+            alpha.await("read its GPUs", () -> read(alpha, cluster).contains("RTX A6000"));
+            LocalDate day =
+                    LocalDate.parse(alpha.recorded("time").substring(0, 10)).minusDays(1);
+            SoftAssertions found = new SoftAssertions();
+            found.assertThat(read(alpha, cluster)).as("labels").contains("\"rack\"", "\"team\"", "\"site\"", "berlin");
+            found.assertThat(read(alpha, "/api/v1/reservations")).contains("\"anna\"", "thesis run");
+            found.assertThat(read(alpha, "/api/v1/people.csv?period=" + YearMonth.from(day)))
+                    .contains(day + ",", ",alpha,anna,0.");
+            found.assertThat(read(
+                            alpha, "/api/v1/nodes/" + alpha.recorded("alpha.id") + "/history?from=" + day + "T23:57Z"))
+                    .as("stored readings")
+                    .contains("97", "88");
+            found.assertThat(read(alpha, "/api/v1/events"))
+                    .as("GPU 0 is still hot")
+                    .contains("limited", "gpu-hot")
+                    .doesNotContain("gpu-cool");
+            found.assertThat(read(alpha, "/api/v1/sites")).contains("\"lab\"");
+            found.assertThat(alpha.ask(HERE, "/notifications", "--header", "Cookie: " + alpha.recorded("alpha.cookie")))
+                    .as("alerts")
+                    .contains("hot", "busy", "10.78.0.12")
+                    .endsWith(OK);
+            found.assertThat(manage(alpha, "displays")).contains("lobby");
+            found.assertThat(alpha.ask(HERE, alpha.recorded("alpha.display"), "--location", "--cookie-jar", "/tmp/jar"))
+                    .as("wall display")
+                    .endsWith(OK);
+            found.assertThat(alpha.ask(HERE, "/manager/text/resample", "--header", "Authorization: Bearer " + token))
+                    .as("operator with a token")
+                    .startsWith("OK")
+                    .endsWith(OK);
+            found.assertAll();
+        }
     }
 
     /** The rules' delays take minutes, so all releases wait at once. */
