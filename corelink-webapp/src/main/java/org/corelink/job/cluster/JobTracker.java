@@ -34,7 +34,7 @@ public final class JobTracker {
 
     private static final long SAMPLE = Duration.ofSeconds(10).toNanos();
 
-    /** How long a job is listed while its nodes are offline. A stalled job is listed as long as one of its nodes is known. */
+    /** How long a job is listed while its nodes are offline. A queued or stalled job is listed as long as one of its nodes is known. */
     private static final Duration MISSING = Duration.ofDays(1);
 
     private final Replicas replicas = new Replicas();
@@ -261,7 +261,7 @@ public final class JobTracker {
             JobPart first = parts.getFirst();
             if (first.record().isQueued()) {
                 boolean isOnline = online.test(first.node());
-                if (isOnline || nodes.containsKey(first.node())) {
+                if (isOnline || nodes.containsKey(first.node()) || wasOnlineRecently(first, now)) {
                     open.add(new JobStatus(
                             new Job(parts, List.of()),
                             isOnline ? JobState.QUEUED : JobState.UNKNOWN,
@@ -315,8 +315,12 @@ public final class JobTracker {
         JobStatus status = watch.status(job, isOnline, now.time());
         return Optional.of(status)
                 .filter(_ -> job.parts().stream()
-                        .anyMatch(part -> part.lastOnline().isAfter(now.time().minus(MISSING))
+                        .anyMatch(part -> wasOnlineRecently(part, now)
                                 || (status.isStalled() && nodes.containsKey(part.node()))));
+    }
+
+    private static boolean wasOnlineRecently(JobPart part, Moment now) {
+        return part.lastOnline().isAfter(now.time().minus(MISSING));
     }
 
     /** The watches of the running jobs, by their IDs. */

@@ -206,4 +206,19 @@ class TrueResultsTest {
         assertThat(job(2).unknownReason()).contains("queued");
         assertThat(node.tracker.runs()).hasSize(1);
     }
+
+    @Test
+    void queuedAndRunningJobsOfAReplacedNodeAreUnknownForADay() {
+        node.queue(200, "second");
+        pass(1);
+
+        assertThat(statesWithoutTheNode(Duration.ofHours(23))).containsExactly(JobState.UNKNOWN, JobState.UNKNOWN);
+        assertThat(statesWithoutTheNode(Duration.ofHours(25))).isEmpty();
+    }
+
+    private List<JobState> statesWithoutTheNode(Duration later) {
+        var _ = node.tracker.look(
+                Views.view(2), new KnownNodes.Moment(node.now().plus(later), later.toNanos()));
+        return node.tracker.all().stream().map(JobStatus::state).toList();
+    }
 }
