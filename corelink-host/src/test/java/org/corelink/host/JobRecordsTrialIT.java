@@ -72,9 +72,9 @@ class JobRecordsTrialIT {
             }
             Instant done = Instant.now();
 
-            eventually(() -> assertThat(finished(beta)).hasSize(JOBS).isEqualTo(finished(alpha)));
+            eventually(() -> assertThat(jobs(beta, "finished")).hasSize(JOBS).isEqualTo(jobs(alpha, "finished")));
             Duration delay = Duration.between(done, Instant.now());
-            Map<String, Integer> results = check(finished(beta), stopped, restarted);
+            Map<String, Integer> results = check(jobs(beta, "finished"), stopped, restarted);
             System.out.printf(
                     "%d jobs in %d s, equal on both nodes %d s later; the restart took %d s: %s%n",
                     JOBS,
@@ -118,9 +118,8 @@ class JobRecordsTrialIT {
         List<String> names = IntStream.rangeClosed(0, lastJob / 2)
                 .mapToObj(job -> 2 * job + ".sh")
                 .toList();
-        eventually(() -> assertThat(new ObjectMapper()
-                        .readTree(alpha.api("jobs?period=24h"))
-                        .findValuesAsText("name"))
+        eventually(() -> assertThat(jobs(alpha, ""))
+                .extracting(job -> job.get("name").asText())
                 .containsAll(names));
     }
 
@@ -150,13 +149,12 @@ class JobRecordsTrialIT {
                 .toList();
     }
 
-    private static List<JsonNode> finished(ServedNode node) throws IOException {
-        List<JsonNode> jobs = new ArrayList<>();
-        new ObjectMapper()
-                .readTree(node.api("jobs?period=24h&q=finished"))
+    private static List<JsonNode> jobs(ServedNode node, String search) throws IOException {
+        return new ObjectMapper()
+                .readTree(node.api("jobs?period=24h&q=" + search))
                 .path("jobs")
-                .forEach(jobs::add);
-        return jobs;
+                .valueStream()
+                .toList();
     }
 
     /** Returns how many jobs each node has with each result. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The present release opens the complete data folders of earlier releases: see {@code src/test/sh/record-machines}. */
 @NeedsRoot
 class RecordedReleasesIT {
+    private static final ObjectMapper JSON = new ObjectMapper();
     private static final String HERE = "127.0.0.1";
     private static final String ALPHA = "10.78.0.11";
     private static final String BETA = "10.78.0.12";
@@ -126,8 +128,7 @@ class RecordedReleasesIT {
     }
 
     private static JsonNode site(RecordedNode node, String name) throws Exception {
-        return new ObjectMapper()
-                .readTree(read(node, "/api/v1/sites"))
+        return JSON.readTree(read(node, "/api/v1/sites"))
                 .path("sites")
                 .valueStream()
                 .filter(site -> site.path("name").asText().equals(name))
@@ -189,6 +190,7 @@ class RecordedReleasesIT {
             String token = Files.readAllLines(alpha.file("home/anna/.corelink/data/alpha/api-tokens"))
                     .getLast()
                     .split(" ", -1)[0];
+            List<String> events = storedEvents(alpha);
             alpha.serve();
             String cluster = "/api/v1/cluster";
             alpha.await("read its GPUs", () -> read(alpha, cluster).contains("RTX A6000"));
@@ -203,10 +205,13 @@ class RecordedReleasesIT {
                             alpha, "/api/v1/nodes/" + alpha.recorded("alpha.id") + "/history?from=" + day + "T23:57Z"))
                     .as("stored readings")
                     .contains("97", "88");
-            found.assertThat(read(alpha, "/api/v1/events"))
+            found.assertThat(idsAndKinds(JSON.readTree(read(alpha, "/api/v1/events"))
+                            .path("events")
+                            .valueStream()))
+                    .containsAll(events)
                     .as("GPU 0 is still hot")
-                    .contains("limited", "gpu-hot")
-                    .doesNotContain("gpu-cool");
+                    .anyMatch(event -> event.endsWith(" gpu-hot"))
+                    .noneMatch(event -> event.endsWith(" gpu-cool"));
             found.assertThat(read(alpha, "/api/v1/sites")).contains("\"lab\"");
             found.assertThat(alpha.ask(HERE, "/notifications", "--header", "Cookie: " + alpha.recorded("alpha.cookie")))
                     .as("alerts")
@@ -222,6 +227,21 @@ class RecordedReleasesIT {
                     .endsWith(OK);
             found.assertAll();
         }
+    }
+
+    private static List<String> storedEvents(RecordedNode node) throws IOException {
+        Path file = node.file("home/anna/.corelink/data/alpha/history/events/"
+                + node.recorded("time").substring(0, 7) + ".jsonl");
+        try (MappingIterator<JsonNode> lines = JSON.readerFor(JsonNode.class).readValues(file.toFile())) {
+            // The first line has the file's version.
+            return idsAndKinds(lines.readAll().stream().skip(1));
+        }
+    }
+
+    private static List<String> idsAndKinds(Stream<JsonNode> events) {
+        return events.map(event ->
+                        event.required("id") + " " + event.required("kind").asText())
+                .toList();
     }
 
     /** The rules' delays take minutes, so all releases wait at once. */
