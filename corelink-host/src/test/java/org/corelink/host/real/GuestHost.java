@@ -27,6 +27,18 @@ final class GuestHost implements HostShell, AutoCloseable {
     private static final List<String> CLEAN =
             List.of("env", "-i", "PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "LANG=C.UTF-8");
 
+    /** A login keeps the guest busy for seconds, so the commands of one boot share a connection. */
+    private static final String SSH = "ssh -F none -i root/etc/ssh/test-key -o BatchMode=yes -o LogLevel=ERROR"
+            + " -o ConnectTimeout=60 -o ServerAliveInterval=10 -o ServerAliveCountMax=18"
+            + " -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=known-hosts"
+            + " -o KexAlgorithms=curve25519-sha256 -o ControlMaster=auto -o ControlPersist=yes";
+
+    /** Compiling the system call filters of systemd's own services is slow in an emulator. CoreLink keeps its filters. */
+    private static final String NO_FILTERS = """
+        [Service]
+        SystemCallFilter=
+        """;
+
     /** Process 1 of a PID namespace, so the guest is killed when the standard input closes, even if the JVM crashes. */
     private static final String KERNEL = """
         # Debian's cloud kernel has NVMe and ext4 built in, so it needs no initrd.
@@ -55,6 +67,7 @@ final class GuestHost implements HostShell, AutoCloseable {
                 "[Match]\nName=eth0\n[Network]\nLinkLocalAddressing=no\nAddress=" + ADDRESS + "/24\n");
         host.run("systemctl enable systemd-networkd; systemctl mask timers.target getty.target e2scrub_reap; systemctl"
                 + " disable munge slurmctld slurmd nfs-server nfs-client.target rpcbind.service rpcbind.socket");
+        host.write("/etc/systemd/system/systemd-.service.d/no-filters.conf", NO_FILTERS);
         host.addAccountsAndGpus();
         host.installCoreLink();
         outside("""
@@ -76,10 +89,7 @@ final class GuestHost implements HostShell, AutoCloseable {
                 .collect(Collectors.joining(" "));
         String enter = kernel == null
                 ? "unshare --net --pid --fork --mount-proc=root/proc chroot root sh -c"
-                : "ssh -F none -i root/etc/ssh/test-key -o BatchMode=yes -o LogLevel=ERROR -o ConnectTimeout=60 -o"
-                      + " ServerAliveInterval=10 -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=known-hosts"
-                      + " -o ServerAliveCountMax=18 -o KexAlgorithms=curve25519-sha256 root@"
-                        + ADDRESS;
+                : SSH + " -o ControlPath=control-" + kernel.pid() + " root@" + ADDRESS;
         return List.of(
                 "env",
                 "--chdir=" + directory,

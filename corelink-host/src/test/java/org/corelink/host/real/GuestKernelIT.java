@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.corelink.testing.NeedsBrowser;
@@ -129,6 +131,7 @@ class GuestKernelIT {
         try (SshSession background = host.sshWithTerminal("anna");
                 SshSession plainTerminal = host.sshWithTerminal("anna");
                 SshSession runTerminal = host.sshWithTerminal("anna")) {
+            Map<String, Instant> submitted = new HashMap<>();
             for (Ending ending : Ending.values()) {
                 String limit = ending == Ending.OOM_KILL
                         ? " systemd-run --user --scope -p MemoryMax=80M -p MemorySwapMax=0"
@@ -143,17 +146,17 @@ class GuestKernelIT {
                         background.spawn(command);
                     }
                     awaitListed(script, usesRun);
+                    submitted.put(script, Instant.now());
                 }
             }
-            Instant allSubmitted = Instant.now();
             userSeesTheJobs();
-            Thread.sleep(UNWATCHED
-                    .minus(Duration.between(allSubmitted, Instant.now()))
-                    .plusSeconds(5));
 
             for (Ending ending : Ending.values()) {
                 for (boolean usesRun : List.of(false, true)) {
                     String script = script(ending, usesRun);
+                    Thread.sleep(Duration.between(Instant.now(), submitted.get(script))
+                            .plus(UNWATCHED)
+                            .plusSeconds(5));
                     await(() -> assertThat(job(script).path("state").asText()).isEqualTo("running"));
                     if (ending == Ending.CTRL_C) {
                         (usesRun ? runTerminal : plainTerminal).type("\003");
