@@ -33,7 +33,7 @@ class ClusterScriptsIT {
                         "any node, where one is reserved for days: prints ws1");
     }
 
-    private static List<String> runScript(Path directory, String build) throws IOException, InterruptedException {
+    private static List<String> runScript(Path directory, String build) throws IOException {
         try (RealLan lan = new RealLan(directory.resolve(build))) {
             RealHost ws1 = lan.boot("ws1");
             List<RealHost> hosts = List.of(ws1, lan.boot("ws2"));
@@ -44,7 +44,7 @@ class ClusterScriptsIT {
                 host.write("/etc/sudoers.d/test", "admin ALL=(ALL) NOPASSWD: ALL\n");
             }
             SetupLab.installUfw(ws1);
-            Lab.providePackages(List.of(ws1), "7349f959", "0.03.2", directory);
+            Lab.providePackages(List.of(ws1), "7349f959", "0.03.2");
             ws1.run("cp " + build + ".deb /srv/corelink.deb; dpkg-deb --extract /srv/corelink.deb /srv/app");
             for (String name : List.of("facts.sh", "7349f959-cluster.sh")) {
                 ws1.write("/srv/" + name, Files.readString(SCRIPTS.resolve(name)));

@@ -34,7 +34,7 @@ class ContainerRestartIT {
     private static RealHost host;
 
     @BeforeAll
-    static void boot(@TempDir Path directory, @TempDir Path packages) throws Exception {
+    static void boot(@TempDir Path directory) throws Exception {
         lan = new RealLan(directory);
         host = lan.boot("gpu1");
         host.run(RealHost.resource("stand-in-toolkit.sh"));
@@ -46,7 +46,7 @@ class ContainerRestartIT {
             mknod -m 666 /dev/nvidiactl c 10 229
             printf '#!/bin/sh\\n[ ! -e /etc/hook ] || . /etc/hook\\n' >/usr/bin/nvidia-container-runtime-hook
             """);
-        Lab.providePackages(List.of(host), "6a7261e4", "0.03.1", packages);
+        Lab.providePackages(List.of(host), "6a7261e4", "0.03.1");
         host.write(
                 "/root/docker.sh", Files.readString(BootedHost.SOURCES.resolve("corelink-host/src/test/sh/docker.sh")));
         host.run("""

@@ -3,30 +3,50 @@ package org.corelink.host.real;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import org.corelink.testing.Sandbox;
+import java.nio.file.StandardOpenOption;
+import org.corelink.host.release.Artifacts;
 
-/** The Debian package of the built application, packed once for each JVM. */
+/** The Debian packages of built applications. Packing one takes seconds, so all JVMs share it until its application is built again. */
 final class DebianPackage {
-    private static final Path DIRECTORY =
-            BootedHost.SOURCES.resolve("corelink-host/target/test-package-" + Sandbox.id());
-    private static boolean built;
 
     private DebianPackage() {}
 
-    static synchronized Path file() throws IOException {
-        if (!built) {
-            String script = BootedHost.SCRIPTS.resolve("package-build").toString();
-            Process process = new ProcessBuilder(script, System.getProperty("corelink.image"), DIRECTORY.toString())
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(process.onExit().join().exitValue()).as("%s", output).isZero();
-            DIRECTORY.toFile().deleteOnExit();
-            DIRECTORY.resolve("corelink.deb").toFile().deleteOnExit();
-            built = true;
+    /** The package of this build. */
+    static Path file() throws IOException {
+        return pack(BootedHost.SOURCES, Path.of(System.getProperty("corelink.image")), "");
+    }
+
+    /** The package of an earlier release, packed by that release's scripts. */
+    static Path of(String commit, String version) throws IOException {
+        return pack(Artifacts.sourcesOf(commit), Artifacts.applicationOf(commit), version);
+    }
+
+    /** An empty version means that of the sources. */
+    private static synchronized Path pack(Path sources, Path image, String version) throws IOException {
+        Path directory = Files.createDirectories(image.resolveSibling("test-package" + version));
+        Path file = directory.resolve("corelink.deb");
+        try (FileChannel lock = FileChannel.open(
+                        directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                FileLock _ = lock.lock()) {
+            if (file.toFile().lastModified()
+                    < Files.getLastModifiedTime(image.resolve("runtime/release"))
+                            .toMillis()) {
+                Process process = new ProcessBuilder(
+                                sources + "/corelink-host/src/test/sh/package-build",
+                                image.toString(),
+                                directory.toString(),
+                                version)
+                        .redirectErrorStream(true)
+                        .start();
+                String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                assertThat(process.onExit().join().exitValue()).as("%s", output).isZero();
+            }
         }
-        return DIRECTORY.resolve("corelink.deb");
+        return file;
     }
 }

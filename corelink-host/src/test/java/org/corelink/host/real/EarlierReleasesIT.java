@@ -12,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.corelink.host.release.Artifacts;
 import org.corelink.host.release.DocumentedCommands;
-import org.corelink.host.release.Shell;
 import org.corelink.server.Version;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.Test;
@@ -22,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 @RealPrograms("conda")
 @Prerequisites({"bfe7d449", "e696ff59", "a50f5de9", "6a7261e4"})
 class EarlierReleasesIT {
-    private static final Path FORMER = Artifacts.sourcesOf("bfe7d449");
 
     private static final String IDENTITY = "cd /var/lib/corelink; sha256sum ca/ca.key nodes/ws1/gossip-keys";
 
@@ -51,13 +49,14 @@ class EarlierReleasesIT {
     /** The downgrade follows the manual. */
     @Test
     void nodeKeepsItsIdentityAndDataInBothDirections(@TempDir Path directory) throws Exception {
-        Path image = FORMER.resolve("corelink-host/target/corelink");
+        Files.copy(
+                BootedHost.SCRIPTS.resolve("former-package-build"),
+                Artifacts.sourcesOf("bfe7d449").resolve("corelink-host/src/test/sh/package-build"),
+                StandardCopyOption.REPLACE_EXISTING,
+                StandardCopyOption.COPY_ATTRIBUTES);
         try (RealLan lan = new RealLan(directory)) {
             RealHost host = lan.boot("ws1");
-            StartupCaches.offer(host);
-            StartupCaches.offer(host, "former", image);
-            host.write("/root/former.deb", formerPackage(image, directory));
-            host.write("/root/current.deb", Files.readAllBytes(DebianPackage.file()));
+            Lab.providePackages(List.of(host), "bfe7d449", "0.02.1~1");
             host.run("""
                 apt-get install -qy ./former.deb
                 echo 'data = /var/lib/corelink' >>/etc/corelink.conf
@@ -92,18 +91,6 @@ class EarlierReleasesIT {
         }
     }
 
-    /** Packed with the release scripts of its own commit. */
-    private static byte[] formerPackage(Path image, Path directory) throws Exception {
-        Path script = Files.copy(
-                BootedHost.SCRIPTS.resolve("former-package-build"),
-                FORMER.resolve("corelink-host/src/test/sh/package-build"),
-                StandardCopyOption.REPLACE_EXISTING,
-                StandardCopyOption.COPY_ATTRIBUTES);
-        assertThat(Shell.run(script.toString(), image.toString(), directory.toString(), "0.02.1~1"))
-                .endsWith("\n0");
-        return Files.readAllBytes(directory.resolve("corelink.deb"));
-    }
-
     private static void awaitVersion(RealHost host, String version) {
         await(() -> assertThat(host.api("cluster").at("/nodes/0").toString()).contains(version));
     }
@@ -120,7 +107,7 @@ class EarlierReleasesIT {
             RealHost ws1 = lan.boot("ws1");
             RealHost ws2 = lan.boot("ws2");
             List<RealHost> hosts = List.of(ws1, ws2);
-            Lab.providePackages(hosts, "e696ff59", "0.02.1~1", directory);
+            Lab.providePackages(hosts, "e696ff59", "0.02.1~1");
             for (RealHost host : hosts) {
                 host.write("/usr/local/bin/job", JOB);
                 host.run("chmod 755 /usr/local/bin/job; echo 'data = /var/lib/corelink' >>/etc/corelink.conf");
@@ -189,7 +176,7 @@ class EarlierReleasesIT {
             List<RealHost> hosts = List.of(lan.boot("ws1"), lan.boot("ws2"), lan.boot("ws3"));
             RealHost ws1 = hosts.getFirst();
             Lab.shareHomes(hosts);
-            Lab.providePackages(hosts, "a50f5de9", "0.03.0", directory);
+            Lab.providePackages(hosts, "a50f5de9", "0.03.0");
             for (RealHost host : hosts) {
                 install(host, "former");
                 host.restartCoreLink();
@@ -267,7 +254,7 @@ class EarlierReleasesIT {
             RealHost ws2 = lan.boot("ws2");
             List<RealHost> hosts = List.of(ws1, ws2);
             Lab.shareHomes(hosts);
-            Lab.providePackages(hosts, "6a7261e4", "0.03.1", directory);
+            Lab.providePackages(hosts, "6a7261e4", "0.03.1");
             ws1.startCoreLink();
             install(ws2, "former");
             ws2.restartCoreLink();

@@ -5,10 +5,8 @@ import static org.corelink.host.real.RealHost.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.corelink.host.release.Artifacts;
-import org.corelink.host.release.Shell;
 
 /** Makes a cluster of hosts, as a lab would. The first host has the CA. */
 final class Lab {
@@ -67,26 +65,12 @@ final class Lab {
                 + "; umask 077; echo 'user-mail {user}@lab.example smtp=127.0.0.1:2525' >alerts");
     }
 
-    /**
-     * Puts the package of a release at {@code /root/former.deb} on each host, and this build's at {@code /root/current.deb}. The
-     * directory keeps the former for the next call, so each release needs its own.
-     */
-    static void providePackages(List<RealHost> hosts, String commit, String version, Path directory)
-            throws IOException, InterruptedException {
-        Path sources = Artifacts.sourcesOf(commit);
-        Path former = directory.resolve("corelink.deb");
-        if (!Files.exists(former)) {
-            assertThat(Shell.run(
-                            sources + "/corelink-host/src/test/sh/package-build",
-                            sources + "/corelink-host/target/corelink",
-                            directory.toString(),
-                            version))
-                    .endsWith("\n0");
-        }
+    /** Puts the package of a release at {@code /root/former.deb} on each host, and this build's at {@code /root/current.deb}. */
+    static void providePackages(List<RealHost> hosts, String commit, String version) throws IOException {
         for (RealHost host : hosts) {
             StartupCaches.offer(host);
             StartupCaches.offer(host, commit, Artifacts.applicationOf(commit));
-            host.write("/root/former.deb", Files.readAllBytes(former));
+            host.write("/root/former.deb", Files.readAllBytes(DebianPackage.of(commit, version)));
             host.write("/root/current.deb", Files.readAllBytes(DebianPackage.file()));
         }
     }

@@ -331,9 +331,9 @@ class OvernightSweepIT {
     /** Runs last, because ws2 keeps its earlier release. */
     @Test
     @Order(Integer.MAX_VALUE)
-    void gridOutlastsACrashAndIsOneTableAcrossReleases(@TempDir Path directory) throws Exception {
+    void gridOutlastsACrashAndIsOneTableAcrossReleases() throws Exception {
         ws1.tryAs("ben", "corelink kill --yes --force mine");
-        Lab.providePackages(List.of(ws2), "7349f959", "0.03.2", directory);
+        Lab.providePackages(List.of(ws2), "7349f959", "0.03.2");
         Lab.install(ws2, "former");
         ws2.restartCoreLink();
         ws3.run("corelink drain");

@@ -47,7 +47,7 @@ class QueueFaultsIT {
     void everyJobRunsOnceOrStaysCancelled(@TempDir Path directory) throws Exception {
         try (RealLan lan = new RealLan(directory)) {
             host = lan.boot("ws1");
-            Lab.providePackages(List.of(host), "6a7261e4", "0.03.1", directory);
+            Lab.providePackages(List.of(host), "6a7261e4", "0.03.1");
             prepare();
             submit();
             during("true", "true");

@@ -39,8 +39,8 @@ class SetupUpgradeIT {
 
     @Test
     @Order(1)
-    void oneSetupUpgradesAndEncryptsAndLosesNothing(@TempDir Path directory) throws Exception {
-        Lab.providePackages(lab.hosts, "6a7261e4", "0.03.1", directory);
+    void oneSetupUpgradesAndEncryptsAndLosesNothing() throws Exception {
+        Lab.providePackages(lab.hosts, "6a7261e4", "0.03.1");
         for (RealHost host : lab.hosts) {
             Lab.install(host, "former");
             host.write("/etc/corelink.conf", "port = 8443\n");
