@@ -35,7 +35,8 @@ class GuestSlurmIT {
             RealHost host = guest.host();
             guest.powerOn();
             addDevices(host);
-            host.run("systemctl enable munge slurmctld slurmd");
+            // Otherwise systemd reloads several times, which takes the guest two minutes.
+            host.run("SYSTEMCTL_SKIP_SYSV=1 systemctl enable --no-reload munge slurmctld slurmd");
             Slurm slurm = Slurm.startInstalled(host, true, "MessageTimeout=60", "BatchStartTimeout=40");
             slurm.sbatch("ben", "--no-requeue --gres=gpu:2 --wrap 'sleep 3000'");
 
