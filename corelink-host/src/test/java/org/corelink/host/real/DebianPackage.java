@@ -1,18 +1,19 @@
 package org.corelink.host.real;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import org.corelink.gossip.lan.Shell;
 import org.corelink.host.release.Artifacts;
 
 /** The Debian packages of built applications. Packing one takes seconds, so all JVMs share it until its application is built again. */
 final class DebianPackage {
+
+    private static final String SCRIPT = "corelink-host/src/test/sh/package-build";
 
     private DebianPackage() {}
 
@@ -23,6 +24,13 @@ final class DebianPackage {
 
     /** The package of an earlier release, packed by that release's scripts. */
     static Path of(String commit, String version) throws IOException {
+        if (commit.equals("bfe7d449")) {
+            Files.copy(
+                    BootedHost.SCRIPTS.resolve("former-package-build"),
+                    Artifacts.sourcesOf(commit).resolve(SCRIPT),
+                    StandardCopyOption.REPLACE_EXISTING,
+                    StandardCopyOption.COPY_ATTRIBUTES);
+        }
         return pack(Artifacts.sourcesOf(commit), Artifacts.applicationOf(commit), version);
     }
 
@@ -36,15 +44,7 @@ final class DebianPackage {
             if (file.toFile().lastModified()
                     < Files.getLastModifiedTime(image.resolve("runtime/release"))
                             .toMillis()) {
-                Process process = new ProcessBuilder(
-                                sources + "/corelink-host/src/test/sh/package-build",
-                                image.toString(),
-                                directory.toString(),
-                                version)
-                        .redirectErrorStream(true)
-                        .start();
-                String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                assertThat(process.onExit().join().exitValue()).as("%s", output).isZero();
+                Shell.run(sources.resolve(SCRIPT).toString(), image.toString(), directory.toString(), version);
             }
         }
         return file;

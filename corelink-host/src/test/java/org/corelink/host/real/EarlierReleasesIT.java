@@ -6,11 +6,8 @@ import static org.corelink.host.real.RealHost.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
-import org.corelink.host.release.Artifacts;
 import org.corelink.host.release.DocumentedCommands;
 import org.corelink.server.Version;
 import org.corelink.testing.Prerequisites;
@@ -49,11 +46,6 @@ class EarlierReleasesIT {
     /** The downgrade follows the manual. */
     @Test
     void nodeKeepsItsIdentityAndDataInBothDirections(@TempDir Path directory) throws Exception {
-        Files.copy(
-                BootedHost.SCRIPTS.resolve("former-package-build"),
-                Artifacts.sourcesOf("bfe7d449").resolve("corelink-host/src/test/sh/package-build"),
-                StandardCopyOption.REPLACE_EXISTING,
-                StandardCopyOption.COPY_ATTRIBUTES);
         try (RealLan lan = new RealLan(directory)) {
             RealHost host = lan.boot("ws1");
             Lab.providePackages(List.of(host), "bfe7d449", "0.02.1~1");
