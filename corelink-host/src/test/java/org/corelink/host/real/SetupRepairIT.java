@@ -188,6 +188,7 @@ public class SetupRepairIT {
         String lastId = ws1.runAs("anna", "corelink run -d --name lost sleep 600");
         await(() ->
                 assertThat(ws2.run("corelink jobs -q name=lost 2>/dev/null")).isEqualTo(lastId));
+        ws2.runAs("anna", "(corelink wait " + lastId + " || echo \"exit $?\") </dev/null &>waited &");
         String oldCa = ws2.run("sha256sum </var/lib/corelink/nodes/ws2/current/ca.crt");
         lan.destroy(ws1);
         ws1 = lan.bootAgain("ws1", 7);
@@ -218,7 +219,9 @@ public class SetupRepairIT {
                 .doesNotContain(oldCa)
                 .containsOnlyOnce("former-cluster-");
         assertThat(number(ws1.runAs("anna", "corelink run -d true"))).isGreaterThan(number(lastId));
-        assertThat(ws2.run("corelink jobs --all")).contains("lost");
+        assertThat(ws2.run("corelink jobs name=lost")).contains("unknown");
+        await(() -> assertThat(ws2.runAs("anna", "cat waited")).contains("ws1 was reinstalled", "exit 125"));
+        assertThat(expect(2, ws2.tryAs("anna", "corelink wait name=lost"))).contains("No queued or running job");
         for (RealHost host : List.of(ws2, ws3)) {
             assertThat(host.runAs("anna", "touch go; corelink wait $(cat ids)").lines())
                     .hasSize(JOBS);

@@ -179,7 +179,8 @@ public record JobStatus(
             return "";
         }
         if (!job.hasStarted()) {
-            return "It was queued when its node went offline, and may start when the node is back.";
+            return "It was queued when its node went offline, and may start when the node is back, unless it was"
+                    + " reinstalled.";
         }
         return job.utilization() == null
                 ? "Its nodes are unreachable, so it may still be running."

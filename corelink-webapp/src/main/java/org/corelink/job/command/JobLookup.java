@@ -588,6 +588,21 @@ public record JobLookup(
                 entry -> entry.status() != null && !entry.status().state().isOver() && !isOnFormerNode(entry));
     }
 
+    /** The job, if it hadn't ended when another installation took its node's name. A node that is merely unlisted can come back. */
+    Optional<JobPart> lostInReinstallation(JobId id) {
+        return id.isInSlurm() || view.node(id.node()).isPresent()
+                ? Optional.empty()
+                : tracker
+                        .records(
+                                now,
+                                part -> !part.record().isOver()
+                                        && JobId.of(part).equals(id))
+                        .stream()
+                        .filter(part -> view.nodes().stream()
+                                .anyMatch(node -> node.isAlive() && node.name().equals(part.host())))
+                        .findFirst();
+    }
+
     private boolean isOnFormerNode(JobEntry entry) {
         List<JobId> ids = ids(entry);
         return !ids.isEmpty()

@@ -18,6 +18,7 @@ import org.corelink.job.Exit;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
@@ -105,14 +106,19 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
                     JobSyntax.WAIT.verb(),
                     JobSyntax.arguments(arguments, List.of(CommandSyntax.JSON), forwarded));
         }
-        if (forwarded.size() < rest.size()) {
+        Optional<JobPart> lost = jobs.lostInReinstallation(rest.getFirst());
+        lost.ifPresent(part -> steps.warn(part.host() + " was reinstalled, so the result of " + part.shortId()
+                        + " is unknown. Submit the job again.")
+                .exitCode(CommandException.NO_EXIT_CODE));
+        int handled = lost.isPresent() ? 1 : forwarded.size();
+        if (handled < rest.size()) {
             steps.again(
                     start,
                     jobs.now(),
                     JobSyntax.arguments(
                             arguments,
                             List.of(CommandSyntax.JSON, CommandSyntax.FORWARDED),
-                            rest.subList(forwarded.size(), rest.size())));
+                            rest.subList(handled, rest.size())));
         }
         return steps.reply();
     }

@@ -3,6 +3,7 @@ package org.corelink.job.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -20,6 +21,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
 import org.corelink.cluster.search.JobCauses;
 import org.corelink.cluster.search.JobWords;
+import org.corelink.gossip.NodeId;
 import org.corelink.job.Exit;
 import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
@@ -41,11 +43,13 @@ import org.corelink.shared.JsonFields;
 import org.corelink.shared.JsonObject;
 import org.corelink.ui.table.TerminalSyntax;
 import org.corelink.ui.terminal.Caller;
+import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.CommandArguments;
 import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.LocalReply;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -296,6 +300,42 @@ class JobsActionTest {
                 .forEach(
                         (id, message) -> assertThatThrownBy(() -> lookup("anna").resolve(List.of(id)))
                                 .hasMessageStartingWith(message));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"former, ws2, true", "former, ws3, false", "ws2, ws2, false"})
+    void waitOnlyGivesUpOnAJobWhoseNodeWasReinstalled(String nodeId, String host, boolean isLost, @TempDir Path data)
+            throws Exception {
+        NodeJobs queued = new NodeJobs();
+        queued.put(new JobRecord(
+                8,
+                JobLabels.of(JobLabels.Starter.DETACHED, "anna", name, "", 1),
+                now,
+                null,
+                List.of(),
+                JobRecord.Processes.NONE,
+                null,
+                JobSummary.UNKNOWN,
+                null,
+                findings));
+        JobLookup lookup = lookup("anna");
+        lookup.tracker().replicas().useOwn(new NodeId(nodeId), host, queued);
+
+        String steps = new WaitAction(
+                        lookup,
+                        CommandArguments.parse(
+                                JobSyntax.WAIT,
+                                List.of(ClientSteps.SINCE.name() + "=" + now.toEpochMilli(), nodeId + "/8")),
+                        new SweepResults(new ReportedResults(data), Map::of),
+                        new ClientTerminal(OptionalInt.empty(), false, ZoneOffset.UTC.getRules()))
+                .run()
+                .output();
+
+        if (isLost) {
+            assertThat(steps).contains("the result of ws2/8 is unknown", "125").doesNotContain("former/8");
+        } else {
+            assertThat(steps).contains(nodeId + "/8").doesNotContain("unknown");
+        }
     }
 
     @Test
