@@ -1,13 +1,15 @@
 package org.corelink.host.real;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import org.corelink.gossip.lan.Shell;
 import org.corelink.host.release.Artifacts;
 
 /** The Debian packages of built applications. Packing one takes seconds, so all JVMs share it until its application is built again. */
@@ -44,7 +46,12 @@ final class DebianPackage {
             if (file.toFile().lastModified()
                     < Files.getLastModifiedTime(image.resolve("runtime/release"))
                             .toMillis()) {
-                Shell.run(sources.resolve(SCRIPT).toString(), image.toString(), directory.toString(), version);
+                Process process = new ProcessBuilder(
+                                sources.resolve(SCRIPT).toString(), image.toString(), directory.toString(), version)
+                        .redirectErrorStream(true)
+                        .start();
+                String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+                assertThat(process.onExit().join().exitValue()).as("%s", output).isZero();
             }
         }
         return file;
