@@ -33,6 +33,7 @@ import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.CommandSyntax;
 import org.corelink.ui.terminal.LocalReply;
 import org.corelink.ui.terminal.SshTarget;
+import org.jspecify.annotations.Nullable;
 
 /** One call of {@code corelink wait}. It reports the first jobs that are over, and has the client ask again for the rest. */
 @Impure
@@ -47,14 +48,21 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         ClientSteps steps = new ClientSteps();
         List<JobId> over = ids.stream()
                 .takeWhile(id -> records.containsKey(id)
-                        && Objects.requireNonNull(records.get(id)).isOver())
+                        && (Objects.requireNonNull(records.get(id)).isOver()
+                                || jobs.lostInReinstallation(id).isPresent()))
                 .toList();
         Map<JobId, JobEntry> entries = over.isEmpty() ? Map.of() : JobLookup.byId(jobs.listWith(over));
         List<JobId> reported = new ArrayList<>();
         int done = 0;
         for (JobId id : over) {
-            // A job on several nodes can outlast its part on this one.
             JobEntry entry = entries.get(id);
+            Optional<JobPart> lost = jobs.lostInReinstallation(id);
+            if (lost.isPresent()) {
+                reportLost(lost.get(), entry, steps);
+                done++;
+                continue;
+            }
+            // A job on several nodes can outlast its part on this one.
             JobResult result = entry == null || entry.status() == null
                     ? null
                     : entry.status().result();
@@ -106,21 +114,25 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
                     JobSyntax.WAIT.verb(),
                     JobSyntax.arguments(arguments, List.of(CommandSyntax.JSON), forwarded));
         }
-        Optional<JobPart> lost = jobs.lostInReinstallation(rest.getFirst());
-        lost.ifPresent(part -> steps.warn(part.host() + " was reinstalled, so the result of " + part.shortId()
-                        + " is unknown. Submit the job again.")
-                .exitCode(CommandException.NO_EXIT_CODE));
-        int handled = lost.isPresent() ? 1 : forwarded.size();
-        if (handled < rest.size()) {
+        if (forwarded.size() < rest.size()) {
             steps.again(
                     start,
                     jobs.now(),
                     JobSyntax.arguments(
                             arguments,
                             List.of(CommandSyntax.JSON, CommandSyntax.FORWARDED),
-                            rest.subList(handled, rest.size())));
+                            rest.subList(forwarded.size(), rest.size())));
         }
         return steps.reply();
+    }
+
+    private void reportLost(JobPart job, @Nullable JobEntry entry, ClientSteps steps) {
+        if (entry != null && arguments.has(CommandSyntax.JSON)) {
+            steps.print(List.of(JobListJson.line(entry, jobs.view())));
+        }
+        steps.warn(job.host() + " was reinstalled, so the result of " + job.shortId()
+                        + " is unknown. Submit the job again.")
+                .exitCode(CommandException.NO_EXIT_CODE);
     }
 
     /** Only its owner's files can have the result of the first job. */

@@ -21,6 +21,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Views;
 import org.corelink.cluster.search.JobCauses;
 import org.corelink.cluster.search.JobWords;
+import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.Exit;
 import org.corelink.job.FailureCause;
@@ -57,10 +58,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JobsActionTest {
     private final NodeView self = Views.self(Views.node("ws1", 0));
-    private final ClusterView view = Views.view(1, self, Views.node("ws2", 0));
     private final NodeJobs records = new NodeJobs();
     private final Instant now = Instant.now();
 
+    private ClusterView view = Views.view(1, self, Views.node("ws2", 0));
     private String name = "train.py";
     private String sweep = "";
     private JobFindings findings = JobFindings.NONE;
@@ -80,6 +81,20 @@ class JobsActionTest {
                 JobSummary.UNKNOWN,
                 new JobRecord.JobCommand("python --token secret --seed " + number, "/home", "/home/log"),
                 findings));
+    }
+
+    private JobRecord queued(long number) {
+        return new JobRecord(
+                number,
+                JobLabels.of(JobLabels.Starter.DETACHED, "anna", name, "", 1),
+                now,
+                null,
+                List.of(),
+                JobRecord.Processes.NONE,
+                null,
+                JobSummary.UNKNOWN,
+                null,
+                findings);
     }
 
     private JobLookup lookup(String user) {
@@ -155,17 +170,8 @@ class JobsActionTest {
     @ValueSource(longs = {0, 7})
     void queuedJobNamesTheOneForWhichGpusAreKept(long keptFor) throws Exception {
         WaitReason reason = WaitReason.of(WaitReason.Kind.JOBS).withKeptFor(keptFor);
-        JobRecord job = new JobRecord(
-                8,
-                JobLabels.of(JobLabels.Starter.DETACHED, "anna", name, "", 1),
-                now,
-                null,
-                List.of(),
-                JobRecord.Processes.NONE,
-                null,
-                JobSummary.UNKNOWN,
-                null,
-                new JobFindings(null, null, List.of(), reason, null));
+        findings = new JobFindings(null, null, List.of(), reason, null);
+        JobRecord job = queued(8);
         // As another node gets it.
         records.put(
                 JobRecordJson.read(JsonObject.read(JsonFields.toText(json -> JobRecordJson.writeShared(json, job)))));
@@ -302,40 +308,56 @@ class JobsActionTest {
                                 .hasMessageStartingWith(message));
     }
 
-    @ParameterizedTest
-    @CsvSource({"former, ws2, true", "former, ws3, false", "ws2, ws2, false"})
-    void waitOnlyGivesUpOnAJobWhoseNodeWasReinstalled(String nodeId, String host, boolean isLost, @TempDir Path data)
+    /** The steps of a wait that has begun earlier. Job 8 is queued on the given node. */
+    private String continueWait(String nodeId, String host, ReportedResults reported, String... words)
             throws Exception {
-        NodeJobs queued = new NodeJobs();
-        queued.put(new JobRecord(
-                8,
-                JobLabels.of(JobLabels.Starter.DETACHED, "anna", name, "", 1),
-                now,
-                null,
-                List.of(),
-                JobRecord.Processes.NONE,
-                null,
-                JobSummary.UNKNOWN,
-                null,
-                findings));
+        NodeJobs ofNode = new NodeJobs();
+        ofNode.put(queued(8));
         JobLookup lookup = lookup("anna");
-        lookup.tracker().replicas().useOwn(new NodeId(nodeId), host, queued);
-
-        String steps = new WaitAction(
+        lookup.tracker().replicas().useOwn(new NodeId(nodeId), host, ofNode);
+        var _ = lookup.tracker().look(view, new Moment(now, 0));
+        List<String> arguments = Stream.concat(
+                        Stream.of(ClientSteps.SINCE.name() + "=" + now.toEpochMilli()), Stream.of(words))
+                .toList();
+        return new WaitAction(
                         lookup,
-                        CommandArguments.parse(
-                                JobSyntax.WAIT,
-                                List.of(ClientSteps.SINCE.name() + "=" + now.toEpochMilli(), nodeId + "/8")),
-                        new SweepResults(new ReportedResults(data), Map::of),
+                        CommandArguments.parse(JobSyntax.WAIT, arguments),
+                        new SweepResults(reported, Map::of),
                         new ClientTerminal(OptionalInt.empty(), false, ZoneOffset.UTC.getRules()))
                 .run()
                 .output();
+    }
 
-        if (isLost) {
-            assertThat(steps).contains("the result of ws2/8 is unknown", "125").doesNotContain("former/8");
-        } else {
-            assertThat(steps).contains(nodeId + "/8").doesNotContain("unknown");
-        }
+    @ParameterizedTest
+    @CsvSource({"ws2, ws2", "offline, offline", "unlisted, ws3", "predecessor, offline"})
+    void waitGoesOnWhileAJobsNodeCanComeBack(String nodeId, String host, @TempDir Path data) throws Exception {
+        view = Views.view(
+                1, self, Views.node("ws2", 0), Views.with(Views.node("offline", 0), MemberState.DOWN, "silent"));
+
+        assertThat(continueWait(nodeId, host, new ReportedResults(data), nodeId + "/8"))
+                .contains(nodeId + "/8")
+                .doesNotContain("unknown");
+    }
+
+    @Test
+    void waitGivesUpOnAJobWhoseNodeWasReinstalled(@TempDir Path data) throws Exception {
+        assertThat(continueWait("former", "ws2", new ReportedResults(data), "former/8"))
+                .contains("the result of ws2/8 is unknown", "125")
+                .doesNotContain("former/8");
+        assertThat(continueWait("former", "ws2", new ReportedResults(data), "--json", "former/8"))
+                .contains("\"shortId\":\"ws2/8\"", "\"state\":\"unknown\"", "125");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"former/8,ws1/1", "ws1/1,former/8"})
+    void waitReportsTheOtherJobsBesideALostOne(String ids, @TempDir Path data) throws Exception {
+        add(1, "anna", "", Duration.ofMinutes(5), 0);
+        ReportedResults reported = new ReportedResults(data);
+
+        assertThat(continueWait("former", "ws2", reported, ids))
+                .contains("ws1/1 (train.py)", "the result of ws2/8 is unknown", "125");
+        assertThat(reported.contains("anna", new JobId(self.id(), 1), now.minusSeconds(300), Instant.now()))
+                .isTrue();
     }
 
     @Test
