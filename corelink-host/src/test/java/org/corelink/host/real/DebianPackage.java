@@ -26,13 +26,6 @@ final class DebianPackage {
 
     /** The package of an earlier release, packed by that release's scripts. */
     static Path of(String commit, String version) throws IOException {
-        if (commit.equals("bfe7d449")) {
-            Files.copy(
-                    BootedHost.SCRIPTS.resolve("former-package-build"),
-                    Artifacts.sourcesOf(commit).resolve(SCRIPT),
-                    StandardCopyOption.REPLACE_EXISTING,
-                    StandardCopyOption.COPY_ATTRIBUTES);
-        }
         return pack(Artifacts.sourcesOf(commit), Artifacts.applicationOf(commit), version);
     }
 
@@ -46,6 +39,13 @@ final class DebianPackage {
             if (file.toFile().lastModified()
                     < Files.getLastModifiedTime(image.resolve("runtime/release"))
                             .toMillis()) {
+                if (sources.equals(Artifacts.sourcesOf("bfe7d449"))) {
+                    Files.copy(
+                            BootedHost.SCRIPTS.resolve("former-package-build"),
+                            sources.resolve(SCRIPT),
+                            StandardCopyOption.REPLACE_EXISTING,
+                            StandardCopyOption.COPY_ATTRIBUTES);
+                }
                 Process process = new ProcessBuilder(
                                 sources.resolve(SCRIPT).toString(), image.toString(), directory.toString(), version)
                         .redirectErrorStream(true)
