@@ -219,6 +219,7 @@ public class SetupRepairIT {
                 .doesNotContain(oldCa)
                 .containsOnlyOnce("former-cluster-");
         assertThat(number(ws1.runAs("anna", "corelink run -d true"))).isGreaterThan(number(lastId));
+        assertThat(ws2.run("corelink jobs --all")).contains("lost");
         assertThat(ws2.run("corelink jobs name=lost")).contains("unknown");
         await(() -> assertThat(ws2.runAs("anna", "cat waited")).contains("ws1 was reinstalled", "exit 125"));
         assertThat(expect(2, ws2.tryAs("anna", "corelink wait name=lost"))).contains("No queued or running job");
