@@ -588,26 +588,25 @@ public record JobLookup(
                 entry -> entry.status() != null && !entry.status().state().isOver() && !isOnFormerNode(entry));
     }
 
-    /** The job, if it hadn't ended when another installation took its node's name. A node that is merely unlisted can come back. */
-    Optional<JobPart> lostInReinstallation(JobId id) {
-        return id.isInSlurm() || view.node(id.node()).isPresent()
-                ? Optional.empty()
-                : tracker
-                        .records(
-                                now,
-                                part -> !part.record().isOver()
-                                        && JobId.of(part).equals(id))
-                        .stream()
-                        .filter(part -> view.nodes().stream()
-                                .anyMatch(node -> node.isAlive() && node.name().equals(part.host())))
-                        .findFirst();
+    /** Those of the jobs that hadn't ended when another installation took their node's name. A node that is merely unlisted can come back. */
+    Map<JobId, JobPart> lostInReinstallation(List<JobId> ids) {
+        Set<JobId> unlisted = ids.stream().filter(this::isOnUnlistedNode).collect(Collectors.toSet());
+        if (unlisted.isEmpty()) {
+            return Map.of();
+        }
+        return tracker.records(now, part -> !part.record().isOver() && unlisted.contains(JobId.of(part))).stream()
+                .filter(part -> view.nodes().stream()
+                        .anyMatch(node -> node.isAlive() && node.name().equals(part.host())))
+                .collect(Collectors.toMap(JobId::of, part -> part, (first, _) -> first));
+    }
+
+    private boolean isOnUnlistedNode(JobId id) {
+        return !id.isInSlurm() && view.node(id.node()).isEmpty();
     }
 
     private boolean isOnFormerNode(JobEntry entry) {
         List<JobId> ids = ids(entry);
-        return !ids.isEmpty()
-                && ids.stream()
-                        .allMatch(id -> !id.isInSlurm() && view.node(id.node()).isEmpty());
+        return !ids.isEmpty() && ids.stream().allMatch(this::isOnUnlistedNode);
     }
 
     /** The jobs that a command acts on. A word that has a hint is refused, because {@code -idle} would select every job. */

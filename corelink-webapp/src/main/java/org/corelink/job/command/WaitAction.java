@@ -46,19 +46,19 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         List<JobId> ids = ids();
         Map<JobId, JobRecord> records = jobs.records(ids);
         ClientSteps steps = new ClientSteps();
+        Map<JobId, JobPart> lostJobs = jobs.lostInReinstallation(ids);
         List<JobId> over = ids.stream()
                 .takeWhile(id -> records.containsKey(id)
-                        && (Objects.requireNonNull(records.get(id)).isOver()
-                                || jobs.lostInReinstallation(id).isPresent()))
+                        && (Objects.requireNonNull(records.get(id)).isOver() || lostJobs.containsKey(id)))
                 .toList();
         Map<JobId, JobEntry> entries = over.isEmpty() ? Map.of() : JobLookup.byId(jobs.listWith(over));
         List<JobId> reported = new ArrayList<>();
         int done = 0;
         for (JobId id : over) {
             JobEntry entry = entries.get(id);
-            Optional<JobPart> lost = jobs.lostInReinstallation(id);
-            if (lost.isPresent()) {
-                reportLost(lost.get(), entry, steps);
+            JobPart lost = lostJobs.get(id);
+            if (lost != null) {
+                reportLost(lost, entry, steps);
                 done++;
                 continue;
             }

@@ -83,9 +83,9 @@ class JobsActionTest {
                 findings));
     }
 
-    private JobRecord queued(long number) {
+    private JobRecord queuedJob() {
         return new JobRecord(
-                number,
+                8,
                 JobLabels.of(JobLabels.Starter.DETACHED, "anna", name, "", 1),
                 now,
                 null,
@@ -171,7 +171,7 @@ class JobsActionTest {
     void queuedJobNamesTheOneForWhichGpusAreKept(long keptFor) throws Exception {
         WaitReason reason = WaitReason.of(WaitReason.Kind.JOBS).withKeptFor(keptFor);
         findings = new JobFindings(null, null, List.of(), reason, null);
-        JobRecord job = queued(8);
+        JobRecord job = queuedJob();
         // As another node gets it.
         records.put(
                 JobRecordJson.read(JsonObject.read(JsonFields.toText(json -> JobRecordJson.writeShared(json, job)))));
@@ -312,7 +312,7 @@ class JobsActionTest {
     private String continueWait(String nodeId, String host, ReportedResults reported, String... words)
             throws Exception {
         NodeJobs ofNode = new NodeJobs();
-        ofNode.put(queued(8));
+        ofNode.put(queuedJob());
         JobLookup lookup = lookup("anna");
         lookup.tracker().replicas().useOwn(new NodeId(nodeId), host, ofNode);
         var _ = lookup.tracker().look(view, new Moment(now, 0));
