@@ -21,16 +21,24 @@ final class DebianPackage {
 
     /** The package of this build. */
     static Path file() throws IOException {
-        return pack(BootedHost.SOURCES, Path.of(System.getProperty("corelink.image")), "");
+        return pack(
+                BootedHost.SOURCES,
+                BootedHost.SOURCES.resolve(SCRIPT),
+                Path.of(System.getProperty("corelink.image")),
+                "");
     }
 
     /** The package of an earlier release, packed by that release's scripts. */
     static Path of(String commit, String version) throws IOException {
-        return pack(Artifacts.sourcesOf(commit), Artifacts.applicationOf(commit), version);
+        Path sources = Artifacts.sourcesOf(commit);
+        Path script = commit.equals("bfe7d449")
+                ? BootedHost.SCRIPTS.resolve("former-package-build")
+                : sources.resolve(SCRIPT);
+        return pack(sources, script, Artifacts.applicationOf(commit), version);
     }
 
     /** An empty version means that of the sources. */
-    private static synchronized Path pack(Path sources, Path image, String version) throws IOException {
+    private static synchronized Path pack(Path sources, Path script, Path image, String version) throws IOException {
         Path directory = Files.createDirectories(image.resolveSibling("test-package" + version));
         Path file = directory.resolve("corelink.deb");
         try (FileChannel lock = FileChannel.open(
@@ -39,13 +47,12 @@ final class DebianPackage {
             if (file.toFile().lastModified()
                     < Files.getLastModifiedTime(image.resolve("runtime/release"))
                             .toMillis()) {
-                if (sources.equals(Artifacts.sourcesOf("bfe7d449"))) {
-                    Files.copy(
-                            BootedHost.SCRIPTS.resolve("former-package-build"),
-                            sources.resolve(SCRIPT),
-                            StandardCopyOption.REPLACE_EXISTING,
-                            StandardCopyOption.COPY_ATTRIBUTES);
-                }
+                // A script finds the sources by its own path. Copying a file onto itself does nothing.
+                Files.copy(
+                        script,
+                        sources.resolve(SCRIPT),
+                        StandardCopyOption.REPLACE_EXISTING,
+                        StandardCopyOption.COPY_ATTRIBUTES);
                 Process process = new ProcessBuilder(
                                 sources.resolve(SCRIPT).toString(), image.toString(), directory.toString(), version)
                         .redirectErrorStream(true)
