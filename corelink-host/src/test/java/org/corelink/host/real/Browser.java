@@ -2,6 +2,7 @@ package org.corelink.host.real;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.RealHost.await;
+import static org.corelink.testing.Eventually.showingOnFailure;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
@@ -61,8 +62,16 @@ public final class Browser implements AutoCloseable {
         open("https://" + host.address() + path);
     }
 
+    /** WebDriver also returns if the response is incomplete. This waits for the rest, and fails with the browser's log if it never arrives. */
     public void open(String url) throws IOException {
         send("POST", session + "/url", Map.of("url", url));
+        Map<String, ?> state = Map.of("script", "return document.readyState", "args", List.of());
+        showingOnFailure(
+                () -> "The browser's log: " + send("POST", session + "/se/log", Map.of("type", "browser")),
+                () -> await(() -> assertThat(
+                                send("POST", session + "/execute/sync", state).asText())
+                        .as("the state of %s", url)
+                        .isEqualTo("complete")));
     }
 
     /** Waits for an element, and clicks it. */
