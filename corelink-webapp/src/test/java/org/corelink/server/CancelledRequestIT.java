@@ -15,6 +15,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -45,6 +46,7 @@ class CancelledRequestIT {
     private static final class HeldAnswers extends ValveBase {
         final BlockingQueue<Thread> writers = new LinkedBlockingQueue<>();
         final Semaphore goOn = new Semaphore(0);
+        final CompletableFuture<Boolean> floodEnded = new CompletableFuture<>();
 
         HeldAnswers() {
             super(true);
@@ -53,7 +55,10 @@ class CancelledRequestIT {
         @Override
         public void invoke(Request request, Response response) throws IOException, ServletException {
             response.setHeader(CONNECTION, request.getServletConnection().getConnectionId());
-            if (request.getParameter("bytes") == null) {
+            if (request.getParameter("flood") != null) {
+                response.flushBuffer();
+                floodEnded.join();
+            } else if (request.getParameter("bytes") == null) {
                 getNext().invoke(request, response);
             } else {
                 sendText(request, response);
@@ -132,6 +137,23 @@ class CancelledRequestIT {
             assertThat(errors).isEmpty();
         } finally {
             logs.forEach(log -> log.setFilter(null));
+        }
+    }
+
+    @Test
+    void connectionWithOnlyCancelledRequestsIsClosed() throws Exception {
+        try (ConsoleClient client = client()) {
+            String connection = connection(client);
+            try {
+                for (int i = 0; i < 15; i++) {
+                    begin(client, "identity", "?flood").close();
+                }
+            } catch (IOException _) {
+                // The server has closed the connection during this request.
+            }
+            Eventually.eventually(() -> assertThat(connection(client)).isNotEqualTo(connection));
+        } finally {
+            answers.floodEnded.complete(true);
         }
     }
 

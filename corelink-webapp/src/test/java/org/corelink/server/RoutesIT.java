@@ -127,6 +127,24 @@ class RoutesIT extends SharedConsole {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "login", "ca.pem", "healthz", "no-such-page", "api/v1/cluster"})
+    void curlGetsManyResponsesOverOneConnection(String path) throws Exception {
+        for (String option : new String[] {"--compressed", "--no-compressed", "--head"}) {
+            String outcomes = Shell.run(
+                    "curl",
+                    "-sk",
+                    "--http2",
+                    option,
+                    "-o",
+                    "/dev/null",
+                    "-w",
+                    "%{exitcode}:%{num_connects},",
+                    client.uri(path) + "#[1-30]");
+            assertThat(outcomes).as(option).isEqualTo("0:1," + "0:0,".repeat(29));
+        }
+    }
+
     @Test
     void wrongNameAndWrongSchemeAreExplained() throws Exception {
         String address = url.toString();

@@ -32,6 +32,12 @@ public final class TlsConnector {
     /** Between two requests: a browser's spare connections need not be made anew for every click. */
     private static final int IDLE_MILLIS = 60_000;
 
+    /**
+     * What a reset stream adds to the overhead for which Tomcat closes an HTTP/2 connection. A request takes off 20, and so does its response.
+     * With a cost between 20 and 40, a flood of cancelled requests still ends the connection, but curl 7.88 can reset each complete response.
+     */
+    private static final int RESET_OVERHEAD = 35;
+
     private TlsConnector() {}
 
     /** A connector that is not bound yet; it fails loudly when it cannot be. */
@@ -42,6 +48,7 @@ public final class TlsConnector {
         Http2Protocol http2 = new CancellableHttp2();
         http2.setReadTimeout(STALLED_MILLIS);
         http2.setWriteTimeout(STALLED_MILLIS);
+        http2.setOverheadResetFactor(RESET_OVERHEAD);
         // Atmosphere's threads may still write to a response that has ended, so it must never serve another request.
         http2.setDiscardRequestsAndResponses(true);
         http11.setProcessorCache(0);
