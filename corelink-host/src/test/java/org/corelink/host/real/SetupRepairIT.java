@@ -223,6 +223,8 @@ public class SetupRepairIT {
         assertThat(ws2.run("corelink jobs name=lost")).contains("unknown");
         await(() -> assertThat(ws2.runAs("anna", "cat waited")).contains("ws1 was reinstalled", "exit 125"));
         assertThat(expect(2, ws2.tryAs("anna", "corelink wait name=lost"))).contains("No queued or running job");
+        assertThat(expect(1, ws2.tryAs("anna", "corelink rerun --yes name=lost")))
+                .contains("1 on a node that was removed or reinstalled");
         for (RealHost host : List.of(ws2, ws3)) {
             assertThat(host.runAs("anna", "touch go; corelink wait $(cat ids)").lines())
                     .hasSize(JOBS);

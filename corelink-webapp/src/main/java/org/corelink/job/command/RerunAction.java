@@ -134,19 +134,18 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
         if (stored == null) {
             return Optional.of("without a job file");
         }
-        return Optional.ofNullable(
-                entry.isQueuedOffline()
-                        ? "on a node that is offline"
-                        : entry.state().isActive()
-                                ? "still running"
-                                : stored.rerunAs().isEmpty()
-                                                && jobs.slurm()
-                                                        .rerunAs(entry.status()
-                                                                .job()
-                                                                .jobId())
-                                                        .isEmpty()
-                                        ? null
-                                        : "already rerun");
+        if (jobs.isOnFormerNode(entry) && !entry.status().state().isOver()) {
+            return Optional.of("on a node that was removed or reinstalled (use corelink run -d)");
+        }
+        if (entry.isQueuedOffline()) {
+            return Optional.of("on a node that is offline");
+        }
+        if (entry.state().isActive()) {
+            return Optional.of(entry.state() == JobEntry.State.UNKNOWN ? "possibly still running" : "still running");
+        }
+        boolean wasRerun = !stored.rerunAs().isEmpty()
+                || !jobs.slurm().rerunAs(entry.status().job().jobId()).isEmpty();
+        return wasRerun ? Optional.of("already rerun") : Optional.empty();
     }
 
     private List<String> passOn(List<JobId> ids, RerunChange change) {

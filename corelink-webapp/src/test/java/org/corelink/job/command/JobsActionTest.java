@@ -86,7 +86,8 @@ class JobsActionTest {
     private JobRecord queuedJob() {
         return new JobRecord(
                 8,
-                JobLabels.of(JobLabels.Starter.DETACHED, "anna", name, "", 1),
+                JobLabels.of(JobLabels.Starter.DETACHED, "anna", name, "", 1)
+                        .with(new JobLabels.Stored("", true, "", "", sweep)),
                 now,
                 null,
                 List.of(),
@@ -308,14 +309,36 @@ class JobsActionTest {
                                 .hasMessageStartingWith(message));
     }
 
-    /** The steps of a wait that has begun earlier. Job 8 is queued on the given node. */
-    private String continueWait(String nodeId, String host, ReportedResults reported, String... words)
-            throws Exception {
+    private JobLookup lookupWithQueuedJob(String nodeId, String host) {
         NodeJobs ofNode = new NodeJobs();
         ofNode.put(queuedJob());
         JobLookup lookup = lookup("anna");
         lookup.tracker().replicas().useOwn(new NodeId(nodeId), host, ofNode);
         var _ = lookup.tracker().look(view, new Moment(now, 0));
+        return lookup;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "former, ws2, was removed or reinstalled",
+        "unlisted, ws3, was removed or reinstalled",
+        "offline, offline, is offline"
+    })
+    void rerunSaysWhyItSkipsAJobOfAMissingNode(String nodeId, String host, String reason) throws Exception {
+        view = Views.view(
+                1, self, Views.node("ws2", 0), Views.with(Views.node("offline", 0), MemberState.DOWN, "silent"));
+        RerunAction rerun = new RerunAction(
+                lookupWithQueuedJob(nodeId, host),
+                CommandArguments.parse(JobSyntax.RERUN, List.of("--yes", "mine")),
+                new ClientTerminal(OptionalInt.empty(), false, ZoneOffset.UTC.getRules()));
+
+        assertThatThrownBy(rerun::run).hasMessageContaining("1 on a node that " + reason);
+    }
+
+    /** The steps of a wait that has begun earlier. Job 8 is queued on the given node. */
+    private String continueWait(String nodeId, String host, ReportedResults reported, String... words)
+            throws Exception {
+        JobLookup lookup = lookupWithQueuedJob(nodeId, host);
         List<String> arguments = Stream.concat(
                         Stream.of(ClientSteps.SINCE.name() + "=" + now.toEpochMilli()), Stream.of(words))
                 .toList();
