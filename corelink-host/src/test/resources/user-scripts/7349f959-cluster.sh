@@ -3,7 +3,7 @@
 # shellcheck source=corelink-host/src/test/resources/user-scripts/facts.sh
 source "${0%/*}/facts.sh"
 
-readonly ALERTS=/var/lib/corelink/data/ws1/alerts COPIED_ALERTS=/var/lib/corelink/data/ws2/alerts
+readonly ALERTS=/var/lib/corelink/data/ws1/alerts COPIED_ALERTS=/var/lib/corelink/data/ws2/alerts ISSUED=/var/lib/corelink/issued
 
 quiet() { "$@" >&2; }
 
@@ -20,7 +20,7 @@ node_of() { corelink run -d --name placed "$@" | cut -d / -f 1; }
 
 # await_gpus COUNT SEARCH...
 await_gpus() {
-    local deadline=$((SECONDS + 60))
+    local deadline=$((SECONDS + 120))
     until (($(corelink nodes --json "${@:2}" | jq '.rows | length') == $1)); do
         ((SECONDS < deadline)) || exit 1
         sleep 0.5
@@ -73,6 +73,24 @@ quiet on_ws2 -u ben corelink reserve --node ws2 --gpu 0-3 --for 3d
 await_gpus 0 free
 text 'any node, where one is reserved for days' node_of --node any true
 quiet corelink kill --yes mine
+
+# After a restore from an old backup, the CA has no record of the other node.
+sudo sh -c "mkdir /root/issued && mv $ISSUED/ws2* /root/issued" || exit
+text 'setup of a node that the CA has forgotten' setup
+text 'renewal after that setup' quiet on_ws2 corelink regen-cert
+sudo cp -anT /root/issued "$ISSUED"
+
+lost=$(corelink run -d --node ws2 --name lost sleep 1000)
+await lost queued
+corelink wait "$lost" >&2 &
+waiter=$!
+quiet on_ws2 sh -c 'systemctl stop corelink && dpkg --purge corelink && rm -r /var/lib/corelink'
+text 'setup of a reinstalled node' setup
+# Gossip lists the former installation for another minute.
+await_gpus 4 node:ws2
+timeout 20 tail --pid "$waiter" -f /dev/null || kill "$waiter"
+wait "$waiter"
+echo "wait for a job of the reinstalled node: exit code $?"
 
 quiet sudo corelink evict ws2
 # As long as it still counts as online, 0.03.2 reports a success.

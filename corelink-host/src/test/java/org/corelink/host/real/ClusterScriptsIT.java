@@ -30,7 +30,9 @@ class ClusterScriptsIT {
                         "alert settings on the other node: exit code 0",
                         "search of arguments on the other node: prints ws2/1",
                         "any node, where one cannot write: prints ws1",
-                        "any node, where one is reserved for days: prints ws1");
+                        "any node, where one is reserved for days: prints ws1",
+                        "renewal after that setup: exit code 0",
+                        "wait for a job of the reinstalled node: exit code 125");
     }
 
     private static List<String> runScript(Path directory, String build) throws IOException {
