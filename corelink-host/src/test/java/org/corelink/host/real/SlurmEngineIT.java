@@ -256,6 +256,20 @@ class SlurmEngineIT {
                     .hasSize(3)
                     .allMatch(line -> line.startsWith("Killed slurm/"));
             await(Duration.ofSeconds(15), () -> assertThat(host.run(left)).isEmpty());
+
+            // Killing this many processes takes long enough for a script that isn't stopped to go on.
+            String crowd = " bash -c 'for i in {1..300}; do sleep 705 & done; sleep 706 & wait -n; : >went-on'";
+            host.spawn("anna", "corelink run --name crowd --" + crowd);
+            host.spawn("anna", "srun --gres=gpu:1 --job-name crowd" + crowd);
+            anna("corelink run -d --name crowd --" + crowd);
+            await(() -> assertThat(host.run("pgrep -cfx 'sleep 706'")).isEqualTo("3"));
+
+            assertThat(anna("corelink kill --force $(squeue --noheader --name crowd --format slurm/%i)")
+                            .lines())
+                    .hasSize(3)
+                    .allMatch(line -> line.startsWith("Killed slurm/"));
+            await(Duration.ofSeconds(15), () -> assertThat(host.run(left)).isEmpty());
+            assertThat(anna("ls")).doesNotContain("went-on");
         } finally {
             slurm.cancelAll();
             slurm.restart(true);
