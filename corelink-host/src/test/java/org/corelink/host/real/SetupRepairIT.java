@@ -224,7 +224,7 @@ public class SetupRepairIT {
         await(() -> assertThat(ws2.runAs("anna", "cat waited")).contains("ws1 was reinstalled", "exit 125"));
         assertThat(expect(2, ws2.tryAs("anna", "corelink wait name=lost"))).contains("No queued or running job");
         assertThat(expect(1, ws2.tryAs("anna", "corelink rerun --yes name=lost")))
-                .contains("1 on a node that was removed or reinstalled");
+                .contains("1 on a node that was reinstalled");
         for (RealHost host : List.of(ws2, ws3)) {
             assertThat(host.runAs("anna", "touch go; corelink wait $(cat ids)").lines())
                     .hasSize(JOBS);

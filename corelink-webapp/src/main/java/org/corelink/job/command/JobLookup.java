@@ -604,7 +604,7 @@ public record JobLookup(
         return !id.isInSlurm() && view.node(id.node()).isEmpty();
     }
 
-    boolean isOnFormerNode(JobEntry entry) {
+    private boolean isOnFormerNode(JobEntry entry) {
         List<JobId> ids = ids(entry);
         return !ids.isEmpty() && ids.stream().allMatch(this::isOnUnlistedNode);
     }

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -81,9 +82,13 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
         JobList own = jobs.search(all, words, Mode.STRICT)
                 .filter(entry ->
                         entry.status() != null && entry.isOf(jobs.caller().user()));
-        JobList found = own.filter(entry -> reasonToSkip(entry).isEmpty());
+        Set<JobId> lost = jobs.lostInReinstallation(own.entries().stream()
+                        .flatMap(entry -> JobLookup.ids(entry).stream())
+                        .toList())
+                .keySet();
+        JobList found = own.filter(entry -> reasonToSkip(entry, lost).isEmpty());
         String skipped = own.entries().stream()
-                .flatMap(entry -> reasonToSkip(entry).stream())
+                .flatMap(entry -> reasonToSkip(entry, lost).stream())
                 .collect(Collectors.groupingBy(reason -> reason, TreeMap::new, Collectors.counting()))
                 .entrySet()
                 .stream()
@@ -129,13 +134,13 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                         entry.status() != null && entry.isOf(jobs.caller().user()));
     }
 
-    private Optional<String> reasonToSkip(JobEntry entry) {
+    private Optional<String> reasonToSkip(JobEntry entry, Set<JobId> lost) {
         JobLabels.Stored stored = Objects.requireNonNull(entry.status()).job().stored();
         if (stored == null) {
             return Optional.of("without a job file");
         }
-        if (jobs.isOnFormerNode(entry) && !entry.status().state().isOver()) {
-            return Optional.of("on a node that was removed or reinstalled (use corelink run -d)");
+        if (JobLookup.ids(entry).stream().anyMatch(lost::contains)) {
+            return Optional.of("on a node that was reinstalled (use corelink run -d)");
         }
         if (entry.isQueuedOffline()) {
             return Optional.of("on a node that is offline");

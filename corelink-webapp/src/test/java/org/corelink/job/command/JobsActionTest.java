@@ -319,11 +319,7 @@ class JobsActionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "former, ws2, was removed or reinstalled",
-        "unlisted, ws3, was removed or reinstalled",
-        "offline, offline, is offline"
-    })
+    @CsvSource({"former, ws2, was reinstalled", "unlisted, ws3, is offline", "offline, offline, is offline"})
     void rerunSaysWhyItSkipsAJobOfAMissingNode(String nodeId, String host, String reason) throws Exception {
         view = Views.view(
                 1, self, Views.node("ws2", 0), Views.with(Views.node("offline", 0), MemberState.DOWN, "silent"));
