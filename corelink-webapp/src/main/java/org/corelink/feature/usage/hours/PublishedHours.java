@@ -11,10 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.corelink.gossip.NodeId;
 import org.corelink.node.NodeState;
 import org.corelink.node.label.Label;
@@ -48,6 +50,7 @@ public final class PublishedHours {
      * @param former labels of former days
      * @param users their days, by name
      * @param energy their energy, by name
+     * @param awaited users with the highest usage when the node's first turn arrived, whose own turn hasn't
      * @param isEstimated whether the node publishes the last 24 hours only, as CoreLink 0.02.0
      */
     record NodeHours(
@@ -56,12 +59,15 @@ public final class PublishedHours {
             HoursReading former,
             Map<String, UserDays> users,
             Map<String, EnergyDays> energy,
+            Set<String> awaited,
             boolean isEstimated) {
-        private static final NodeHours NONE = new NodeHours("", List.of(), HoursReading.NONE, Map.of(), Map.of(), true);
+        private static final NodeHours NONE =
+                new NodeHours("", List.of(), HoursReading.NONE, Map.of(), Map.of(), Set.of(), true);
 
         NodeHours {
             users = Map.copyOf(users);
             energy = Map.copyOf(energy);
+            awaited = Set.copyOf(awaited);
         }
 
         /** The energy of a user on a day in kilowatt-hours; null if it has not been published. */
@@ -78,11 +84,12 @@ public final class PublishedHours {
             return known == null ? null : known.recent(isWeek);
         }
 
-        /** Whether users are missing whose time is part of the sum of all users. */
+        /** Whether users are missing. The sum of all users only reveals those with time before today. */
         boolean lacksUsers() {
             UserDays all = users.get(UserDays.ALL);
             return !isEstimated
                     && (all == null
+                            || !awaited.isEmpty()
                             || minutes(List.of(all))
                                     > minutes(users.values().stream()
                                             .filter(user -> !user.isOfAll())
@@ -167,9 +174,10 @@ public final class PublishedHours {
 
     private void add(NodeId id, String host, NodeState state, UserDays days) {
         nodes.compute(id, (_, before) -> {
-            Map<String, UserDays> users = new HashMap<>(before == null || before.isEstimated ? Map.of() : before.users);
+            NodeHours known = before == null ? NodeHours.NONE : before;
+            Map<String, UserDays> users = new HashMap<>(known.isEstimated ? Map.of() : known.users);
             users.put(days.user(), days);
-            Map<String, EnergyDays> energy = new HashMap<>(before == null ? Map.of() : before.energy);
+            Map<String, EnergyDays> energy = new HashMap<>(known.energy);
             EnergyDays newest = state.host().hours().energy();
             if (newest != null && Math.abs(newest.today() - today()) <= 1) {
                 energy.put(newest.user(), newest);
@@ -178,7 +186,11 @@ public final class PublishedHours {
             long oldest = days.today() - UserDays.MOST;
             users.values().removeIf(user -> user.today() < oldest);
             energy.values().removeIf(user -> user.today() < oldest);
-            return new NodeHours(host, labels(state), state.host().hours(), users, energy, false);
+            Set<String> awaited = Objects.requireNonNullElse(state.host().usage(), List.<UserUsage>of()).stream()
+                    .map(UserUsage::user)
+                    .filter(user -> !users.containsKey(user) && (known.isEstimated || known.awaited.contains(user)))
+                    .collect(Collectors.toSet());
+            return new NodeHours(host, labels(state), state.host().hours(), users, energy, awaited, false);
         });
     }
 
@@ -188,7 +200,7 @@ public final class PublishedHours {
         days.users().forEach(user -> users.put(user.user(), user));
         Map<String, EnergyDays> energy = new HashMap<>();
         days.energy().forEach(user -> energy.put(user.user(), user));
-        nodes.put(id, new NodeHours(host, labels(state), state.host().hours(), users, energy, false));
+        nodes.put(id, new NodeHours(host, labels(state), state.host().hours(), users, energy, Set.of(), false));
     }
 
     /** The labels by which hours are grouped. */
@@ -223,7 +235,7 @@ public final class PublishedHours {
             }
             Map<String, UserDays> users = new HashMap<>(known.users);
             usage.forEach(each -> users.put(each.user(), estimated(each, users.get(each.user()))));
-            return new NodeHours(host, labels(state), state.host().hours(), users, Map.of(), true);
+            return new NodeHours(host, labels(state), state.host().hours(), users, Map.of(), Set.of(), true);
         });
     }
 

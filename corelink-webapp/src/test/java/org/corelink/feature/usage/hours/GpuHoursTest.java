@@ -106,6 +106,47 @@ class GpuHoursTest {
                 .containsExactly("8 ws2 anna 3", "9 ws2 anna 7", "9 ws2 ben 1", "10 ws2 anna 2", "12 ws2 anna 1 *");
     }
 
+    /** Receives one turn of a node whose highest usage is that of the listed users. */
+    private boolean isLoadingAfter(UserDays turn, String... listed) {
+        NodeView node = Views.node("ws2", 1);
+        NodeState state = node.state()
+                .withUsage(Stream.of(listed)
+                        .map(user -> new UserUsage(user, 60, 60, 0))
+                        .toList())
+                .with(new HoursReading(turn, null, List.of()));
+        published.add(node.id(), node.name(), state);
+        return hours.loading(Views.view(1, Views.saying(node, state))).contains(node.id());
+    }
+
+    @Test
+    void nodeIsLoadingUntilAUserWithOnlyTodaysHoursHasArrived() {
+        at("2026-12-05T08:00:00Z");
+        assertThat(isLoadingAfter(days("ben", 2, 3), "anna", "ben")).isTrue();
+        assertThat(isLoadingAfter(days("", 3, 3), "anna", "ben")).isTrue();
+        assertThat(isLoadingAfter(days("anna", 1, 0), "anna", "ben")).isFalse();
+    }
+
+    @Test
+    void nodeIsLoadingOnTheFirstDayOfItsRecords() {
+        at("2026-12-05T08:00:00Z");
+        assertThat(isLoadingAfter(days("", 1), "anna")).isTrue();
+        assertThat(isLoadingAfter(days("anna", 1), "anna")).isFalse();
+    }
+
+    @Test
+    void userWhoStartsLaterDoesNotMakeANodeLoadAgain() {
+        at("2026-12-05T08:00:00Z");
+        assertThat(isLoadingAfter(days("", 0, 0))).isFalse();
+        assertThat(isLoadingAfter(days("", 1, 0), "anna")).isFalse();
+    }
+
+    @Test
+    void userWhomANodeNoLongerListsIsNotAwaited() {
+        at("2026-12-05T08:00:00Z");
+        assertThat(isLoadingAfter(days("", 1, 0), "anna")).isTrue();
+        assertThat(isLoadingAfter(days("", 0, 0))).isFalse();
+    }
+
     @Test
     void hoursAreStoredAndReadAgain() throws IOException {
         at("2026-12-02T10:00:00Z");
