@@ -25,10 +25,13 @@ import org.corelink.shared.text.ShellWord;
 /** Carries out a {@link SetupPlan} with the commands that an admin would type, so it adds no trust between nodes. */
 @Impure
 public final class ClusterSetup {
-    private static final int DPKG_LOCKED = 75;
+    private static final int BUSY = 75;
     private static final int UNREACHABLE = 4;
-    private static final int MAX_LOCK_ATTEMPTS = 120;
-    private static final Duration LOCK_PAUSE = Duration.ofSeconds(5);
+    private static final Duration BUSY_PAUSE = Duration.ofSeconds(5);
+    private static final Duration DPKG_WAIT = Duration.ofMinutes(10);
+
+    /** Linux may give the port to any outgoing connection, which keeps it for a minute after its end. */
+    private static final Duration INVITE_PORT_WAIT = Duration.ofSeconds(70);
 
     private final SetupNodes nodes;
     private final Terminal terminal;
@@ -255,18 +258,28 @@ public final class ClusterSetup {
         nodes.progress(shell, "Copying the package...");
         shell.upload(file.path());
         nodes.progress(shell, "Installing...");
-        Reply reply = shell.call("install_package");
-        if (reply.hasCode(DPKG_LOCKED)) {
-            nodes.progress(shell, "Waiting up to 10 minutes for another installation, such as an automatic update...");
-        }
-        for (int attempt = 0; reply.hasCode(DPKG_LOCKED) && attempt < MAX_LOCK_ATTEMPTS; attempt++) {
-            Thread.sleep(LOCK_PAUSE);
-            reply = shell.call("install_package");
-        }
+        Reply reply = retryWhileBusy(
+                shell,
+                DPKG_WAIT,
+                "Waiting up to 10 minutes for another installation, such as an automatic update...",
+                "install_package");
         if (!reply.hasCode(0)) {
             throw shell.failure("The installation failed.", reply);
         }
         reply.lines().forEach(line -> nodes.progress(shell, line));
+    }
+
+    private Reply retryWhileBusy(NodeShell shell, Duration limit, String progress, String... step)
+            throws SetupException, InterruptedException {
+        Reply reply = shell.call(step);
+        if (reply.hasCode(BUSY)) {
+            nodes.progress(shell, progress);
+        }
+        for (long left = limit.dividedBy(BUSY_PAUSE); reply.hasCode(BUSY) && left > 0; left--) {
+            Thread.sleep(BUSY_PAUSE);
+            reply = shell.call(step);
+        }
+        return reply;
     }
 
     private void shareKeys() throws SetupException, InterruptedException {
@@ -280,14 +293,31 @@ public final class ClusterSetup {
         }
         if (!joiners.isEmpty()) {
             NodeFacts caNode = plan.caNode().orElseThrow();
-            NodeShell ca = nodes.shell(caNode);
-            nodes.progress(ca, "Inviting...");
-            JsonObject invitation = ca.require(
-                            "Can't invite the other nodes.", "invite", Integer.toString(joiners.size()))
-                    .json()
-                    .orElseThrow();
+            JsonObject invitation = invite(caNode, joiners.size());
             nodes.change(joiners, node -> join(node, invitation, caNode.get("ca-port")));
         }
+    }
+
+    private JsonObject invite(NodeFacts caNode, int uses) throws SetupException, InterruptedException {
+        NodeShell shell = nodes.shell(caNode);
+        String port = caNode.get("invite-port");
+        nodes.progress(shell, "Inviting...");
+        Reply reply = retryWhileBusy(
+                shell,
+                INVITE_PORT_WAIT,
+                "Waiting up to two minutes for TCP port " + port + ", which is in use...",
+                "invite",
+                Integer.toString(uses));
+        if (reply.hasCode(BUSY)) {
+            throw new SetupException(shell.target() + ": Can't invite the other nodes, because TCP port " + port
+                    + " is in use. Stop the program that uses it, or set another invite-port in /etc/corelink.conf"
+                    + " on this node. To find the program, run: "
+                    + shell.commandLine("sudo ss -tanp sport " + ShellWord.of(port)));
+        }
+        if (!reply.hasCode(0)) {
+            throw shell.failure("Can't invite the other nodes.", reply);
+        }
+        return reply.json().orElseThrow();
     }
 
     /** Only one of the CA node's addresses may be on this node's network. */

@@ -11,6 +11,7 @@ import static org.corelink.host.real.SetupLab.type;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.corelink.host.real.RealHost.Result;
 import org.corelink.shared.text.ShellWord;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
@@ -134,6 +135,40 @@ class SetupFaultsIT {
         lab.ws1.startService("invitation", "sh -c 'corelink invite >/root/invitation'");
         await(() -> lab.ws1.run("grep Waiting invitation"));
         expect(0, type(lab.ws3, after("Run this on the new node:", lab.ws1.run("cat invitation"))));
+        await(() -> lab.assertOneEncryptedCluster());
+    }
+
+    @Test
+    @Order(5)
+    void aBusyInvitePortIsWaitedForAndThenExplained() throws IOException {
+        String command = "corelink setup ws1 ws3";
+        lab.ws3.run("systemctl stop corelink; rm -r /var/lib/corelink");
+        lab.ws1.run("mount --bind /bin/false /usr/bin/systemd-run");
+        Result otherFailure = type(lab.ws1, command);
+        lab.ws1.run("umount /usr/bin/systemd-run");
+        assertThat(expect(1, otherFailure)).contains("Can't invite").doesNotContain("in use");
+
+        // Connections of earlier joins may still have the default port.
+        lab.ws1.run("echo 'invite-port = 47110' >>/etc/corelink.conf");
+        lab.ws1.write("/root/connect.py", """
+            import signal, socket
+            with socket.create_server(("127.0.0.1", 0)) as server:
+                with socket.create_connection(server.getsockname(), source_address=("127.0.0.1", 47110)) as client:
+                    peer = server.accept()
+                    signal.signal(signal.SIGTERM, lambda *_: client.close())
+                    signal.pause()
+            """);
+        lab.ws1.startService("outgoing", "python3 /root/connect.py");
+        await(() -> lab.ws1.run("ss -tn sport 47110 | grep ESTAB"));
+        String failure = expect(1, type(lab.ws1, command));
+        assertThat(failure).contains("Waiting up to two minutes for TCP port 47110", "set another invite-port");
+        assertThat(expect(0, type(lab.ws1, after("To find the program, run:", failure))))
+                .contains("python3");
+
+        lab.ws1.run("systemctl stop outgoing");
+        await(() -> lab.ws1.run("ss -tan sport 47110 | grep TIME-WAIT"));
+        expect(0, type(lab.ws1, command));
+        lab.ws1.run("sed -i /^invite-port/d /etc/corelink.conf");
         await(() -> lab.assertOneEncryptedCluster());
     }
 
