@@ -186,12 +186,19 @@ public final class PublishedHours {
             long oldest = days.today() - UserDays.MOST;
             users.values().removeIf(user -> user.today() < oldest);
             energy.values().removeIf(user -> user.today() < oldest);
-            Set<String> awaited = Objects.requireNonNullElse(state.host().usage(), List.<UserUsage>of()).stream()
-                    .map(UserUsage::user)
-                    .filter(user -> !users.containsKey(user) && (known.isEstimated || known.awaited.contains(user)))
-                    .collect(Collectors.toSet());
+            Set<String> awaited = stillAwaited(known, state, users.keySet());
             return new NodeHours(host, labels(state), state.host().hours(), users, energy, awaited, false);
         });
+    }
+
+    private static Set<String> stillAwaited(NodeHours known, NodeState state, Set<String> arrived) {
+        if (!known.isEstimated && known.awaited.isEmpty()) {
+            return Set.of();
+        }
+        return Objects.requireNonNullElse(state.host().usage(), List.<UserUsage>of()).stream()
+                .map(UserUsage::user)
+                .filter(user -> !arrived.contains(user) && (known.isEstimated || known.awaited.contains(user)))
+                .collect(Collectors.toSet());
     }
 
     /** Replaces all days of this node. */
