@@ -176,6 +176,7 @@ class DemoIT {
                         "out of GPU memory",
                         "ValueError: loss is NaN",
                         "demo/24");
+        assertThat(welcome).doesNotContain("SSH");
         assertThat(suggestions(welcome)).hasSize(3).noneMatch(line -> line.contains("--port"));
         for (String line : suggestions(welcome)) {
             assertThat(typeAndWait(line)).isNotBlank();
@@ -269,6 +270,21 @@ class DemoIT {
                     .doesNotContain("demo/24", "demo/25");
             assertThat(piped("./corelink jobs -q mine running")).isNotEmpty();
         }
+    }
+
+    @Test
+    void linksOverSshOnlyNameAnAddressThatListens() throws Exception {
+        String ssh = "SSH_CONNECTION='198.51.100.9 50000 198.51.100.7 22' ";
+        String welcome = startInTerminal(ssh + "./corelink demo");
+        assertThat(welcome).containsPattern(LINK);
+        String port = link(welcome).group(2);
+
+        assertThat(welcome).contains("-L " + port + ":localhost:" + port);
+        assertThat(piped(ssh + "./corelink login 2>&1")).containsPattern(LINK).containsOnlyOnce("https://");
+        assertThat(piped(ssh + "./corelink login --json")).contains("\"otherUrls\":[]");
+
+        startInTerminal(SERVE);
+        assertThat(piped(ssh + "./corelink login 2>/dev/null")).startsWith("https://198.51.100.7:");
     }
 
     @Test

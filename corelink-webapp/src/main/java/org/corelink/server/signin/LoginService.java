@@ -98,7 +98,12 @@ public final class LoginService implements AutoCloseable {
                 method -> settings.loginLinks().allows(method, AccountCheck.hasCustomRules(settings.pamService()));
         review = new AccountReview(accounts, roles, sessions, allowed);
         links = new LoginLinks(accounts, roles, allowed, audit);
-        linkCommand = new LinkCommand(links, linkHosts, config.certificate(), !(accounts instanceof PamClient));
+        linkCommand = new LinkCommand(
+                links,
+                linkHosts,
+                config.certificate(),
+                !(accounts instanceof PamClient),
+                config.simulation().isDemo());
         realm = new ConsoleRealm(new PamConfiguration(accounts, roles), audit);
         signIn = realm.signIn();
         dialogs = new SignInDialogs(signIn);

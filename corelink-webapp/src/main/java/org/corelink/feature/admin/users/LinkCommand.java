@@ -39,13 +39,16 @@ public final class LinkCommand {
     private final LinkHosts hosts;
     private final Path certificate;
     private final boolean isRunByUser;
+    private final boolean isLoopbackOnly;
 
     /** @param isRunByUser false in the container of {@code corelink start}, whose user ID nobody has proven to be theirs */
-    public LinkCommand(LoginLinks links, LinkHosts hosts, Path certificate, boolean isRunByUser) {
+    public LinkCommand(
+            LoginLinks links, LinkHosts hosts, Path certificate, boolean isRunByUser, boolean isLoopbackOnly) {
         this.certificate = certificate;
         this.links = links;
         this.hosts = hosts;
         this.isRunByUser = isRunByUser;
+        this.isLoopbackOnly = isLoopbackOnly;
     }
 
     /**
@@ -70,9 +73,11 @@ public final class LinkCommand {
     }
 
     private LocalReply reply(LoginLinks.Created link, List<String> arguments, int port) {
-        List<String> urls = hosts
-                .urls(port, isNodeCertified() && nodeResolves(), address(arguments, SSH), address(arguments, LAN))
-                .stream()
+        List<String> bases = isLoopbackOnly
+                ? List.of(hosts.localUrl(port))
+                : hosts.urls(
+                        port, isNodeCertified() && nodeResolves(), address(arguments, SSH), address(arguments, LAN));
+        List<String> urls = bases.stream()
                 .map(base -> base + LoginLinks.PATH + "#" + link.token())
                 .toList();
         return arguments.contains(JSON)

@@ -55,8 +55,12 @@ public record LinkHosts(
             urls.add(url(node, port));
         }
         lan.flatMap(LinkHosts::host).ifPresent(host -> urls.add(url(host, port)));
-        urls.add(url("localhost", port));
+        urls.add(localUrl(port));
         return List.copyOf(urls);
+    }
+
+    String localUrl(int port) {
+        return url("localhost", port);
     }
 
     private static Optional<String> host(InetAddress address) {
