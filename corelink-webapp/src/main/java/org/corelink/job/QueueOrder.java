@@ -39,6 +39,7 @@ public enum QueueOrder {
      * The order in which the jobs would start if none ended.
      *
      * @param jobs oldest first
+     * @param gpus how many GPUs a job would get. A job with 0 keeps its position, but doesn't use its user's turn
      * @param held the number of GPUs that each user has
      * @param served the users who have had jobs, the one with the latest start last
      */
@@ -70,8 +71,11 @@ public enum QueueOrder {
         while (!next.isEmpty()) {
             Turn<T> turn = next.remove();
             order.add(turn.jobs.remove());
-            turn.held += gpus.applyAsInt(order.getLast());
-            turn.lastStart = served.size() + order.size();
+            int count = gpus.applyAsInt(order.getLast());
+            if (count > 0) {
+                turn.held += count;
+                turn.lastStart = served.size() + order.size();
+            }
             if (!turn.jobs.isEmpty()) {
                 next.add(turn);
             }

@@ -116,7 +116,7 @@ final class GpuScheduler {
                 .filter(job -> job.phase instanceof Phase.Waiting)
                 .map(job -> job.request)
                 .toList();
-        return () -> turns.sort(first, waiting, request -> request);
+        return () -> turns.sort(first, waiting, request -> request, _ -> true);
     }
 
     /** A user holds the GPUs of {@code corelink run}, and others on which they have a job. */
@@ -179,9 +179,13 @@ final class GpuScheduler {
             return given;
         }
         Turns turns = turns(held);
-        List<QueueJob> line = turns.sort(collecting, queued.get(), each -> each.request);
         Predicate<QueueJob> isWaiting =
                 job -> !given.containsKey(job) && isReady.test(job) && !job.request.isAfter(sample.reboot());
+        Predicate<QueueJob> fitsFreeGpu =
+                oncePerKind(job -> !suitable(usable(left, job.request), job.request.choice()::accepts)
+                                .isEmpty()
+                        && couldStart.test(job));
+        List<QueueJob> line = turns.sort(collecting, queued.get(), each -> each.request, isWaiting.and(fitsFreeGpu));
         // The jobs that were offered a GPU together all get it, although the first start ends their user's turn.
         for (QueueJob job : shared.isEmpty() ? List.<QueueJob>of() : line) {
             if (job.phase instanceof Phase.Offered offered && isWaiting.test(job)) {
@@ -221,15 +225,14 @@ final class GpuScheduler {
     /** Whether a job of this group would get its GPU if that were returned now. Otherwise, it must drain, or it would never be. A user's turn fills a GPU once. */
     private boolean hasTurn(SharedGpus.Group group, Turns turns, List<QueueJob> line, Predicate<QueueJob> isWaiting) {
         String user = group.jobs().getFirst().request.user();
+        Predicate<QueueJob> competes =
+                isWaiting.and(oncePerKind(job -> isUsableWhenReturned(group.gpu(), job.request)));
         Stream<QueueJob> next = group.isNew()
                 ? line.stream()
                         .filter(job ->
                                 order == QueueOrder.FIFO || job.request.user().equals(user))
-                : turns.withoutGpuOf(user).sort(collecting, line, job -> job.request).stream();
-        return next.filter(job -> isWaiting.test(job) && isUsableWhenReturned(group.gpu(), job.request))
-                .findFirst()
-                .filter(group::matches)
-                .isPresent();
+                : turns.withoutGpuOf(user).sort(collecting, line, job -> job.request, competes).stream();
+        return next.filter(competes).findFirst().filter(group::matches).isPresent();
     }
 
     /** Whether only its present jobs keep the request from using a GPU. */
@@ -256,6 +259,11 @@ final class GpuScheduler {
 
     static RequestKind kind(GpuRequest request) {
         return new RequestKind(request.user(), request.count(), request.choice().key());
+    }
+
+    private static Predicate<QueueJob> oncePerKind(Predicate<QueueJob> test) {
+        Map<RequestKind, Boolean> results = new HashMap<>();
+        return job -> results.computeIfAbsent(kind(job.request), _ -> test.test(job));
     }
 
     /** Removes what the job gets or keeps from {@code left}. Empty if that isn't enough. */

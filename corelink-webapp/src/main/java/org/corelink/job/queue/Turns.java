@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.corelink.job.OwnOrder;
 import org.corelink.job.QueueOrder;
 
@@ -27,8 +28,12 @@ record Turns(
         return new Turns(order, fewer, served, leftPlaces);
     }
 
-    /** The jobs of {@code first} stay in front. */
-    <T> List<T> sort(Collection<T> first, List<T> jobs, Function<T, GpuRequest> request) {
+    /**
+     * The jobs of {@code first} stay in front.
+     *
+     * @param competes whether a job could use the GPUs in question. Any other doesn't use its user's turn
+     */
+    <T> List<T> sort(Collection<T> first, List<T> jobs, Function<T, GpuRequest> request, Predicate<T> competes) {
         Map<String, Integer> gpus = new HashMap<>(held);
         first.stream().map(request).forEach(each -> gpus.merge(each.user(), each.count(), Integer::sum));
         List<T> byAge = new ArrayList<>(jobs);
@@ -42,7 +47,7 @@ record Turns(
                         job -> request.apply(job).first(),
                         leftPlaces),
                 job -> request.apply(job).user(),
-                job -> request.apply(job).count(),
+                job -> competes.test(job) ? request.apply(job).count() : 0,
                 gpus,
                 served));
         return all;

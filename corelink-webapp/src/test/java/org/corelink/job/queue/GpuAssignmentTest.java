@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.corelink.job.JobOptions;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.queue.QueueClient.Presence;
 import org.corelink.node.gpu.Gpu;
@@ -527,6 +528,77 @@ class GpuAssignmentTest {
 
         assertThat(gpus(queue, later)).containsExactly(0);
         assertThat(gpus(queue, sweep.get(4))).containsExactly(1);
+    }
+
+    /** Anna's sweep has GPUs 0 and 1, and the others stay in use. Ben holds none, and his three oldest jobs can't start. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a reservation", "a queue's job", "another program", "suspension"})
+    void jobsThatCannotUseTheFreeGpuCostTheirUserNoTurn(String obstacle) {
+        TestQueue queue = open();
+        List<GpuRequest> sweep = IntStream.range(0, 4)
+                .mapToObj(_ -> add(queue, request("anna", 1, gpu -> gpu.index() < 2, null)))
+                .toList();
+        add(queue, request("chen", 1));
+        List<Gpu> gpus = new ArrayList<>(GPUS);
+        gpus.set(3, gpu(3).with(GpuMetric.MEMORY_USED, 90_000));
+        Reservations reserved = obstacle.equals("a reservation")
+                ? new Reservations(List.of(new Reservation(List.of(3), "chen", null, "", null, false)))
+                : NONE;
+        look(queue, gpus, reserved);
+        for (int job = 0; job < 3; job++) {
+            GpuRequest blocked =
+                    switch (obstacle) {
+                        case "a reservation" -> request("ben", 4);
+                        case "a queue's job" -> request("ben", 1, gpu -> gpu.index() == 2, null);
+                        case "another program" -> request("ben", 1, gpu -> gpu.index() == 3, null);
+                        default -> request("ben", 1);
+                    };
+            queue.add(blocked, true);
+            if (obstacle.equals("suspension")) {
+                queue.on(new QueueEvent.Contact(blocked.client(), Presence.SUSPENDED, ""));
+            }
+        }
+        GpuRequest small = request("ben", 1);
+        GpuRequest next = request("ben", 1);
+        List.of(small, next).forEach(each -> queue.add(each, true));
+
+        running.remove(process(sweep.get(0)));
+        look(queue, gpus, reserved);
+        assertThat(gpus(queue, small)).containsExactly(0);
+
+        running.remove(process(sweep.get(1)));
+        look(queue, gpus, reserved);
+        assertThat(gpus(queue, sweep.get(2))).as("no extra turn").containsExactly(1);
+    }
+
+    @Test
+    void usersStillAlternateWhenSeveralGpusBecomeFreeAtOnce() {
+        TestQueue queue = open();
+        GpuRequest all = add(queue, request("chen", 4));
+        add(queue, request("ben", 1, _ -> false, null));
+        for (String user : List.of("ben", "anna")) {
+            IntStream.range(0, 4).forEach(_ -> add(queue, request(user, 1)));
+        }
+
+        finish(queue, all);
+
+        assertThat(queue.reservations())
+                .extracting(Reservation::user)
+                .containsExactlyInAnyOrder("anna", "anna", "ben", "ben");
+    }
+
+    @Test
+    void sharedGpuEmptiesForAUserWhoseOldestJobCannotUseIt() {
+        TestQueue queue = open();
+        add(queue, request("chen", 3, gpu -> gpu.index() > 0, null));
+        queue.options = new JobOptions(null, 2, 0);
+        assertThat(claim(queue, addJob(queue, "anna", 1, null))).containsExactly(0);
+        add(queue, request("ben", 1, gpu -> gpu.index() == 3, null));
+        add(queue, request("ben", 1));
+
+        addJob(queue, "anna", 1, null);
+
+        assertThat(queue.snapshot().starting()).isEmpty();
     }
 
     @Test
