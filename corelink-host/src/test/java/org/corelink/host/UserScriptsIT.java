@@ -47,6 +47,8 @@ class UserScriptsIT {
     private static Facts current;
     private static List<String> beforeChanges;
     private static List<String> afterChanges;
+    private static String turnsBefore;
+    private static String turnsAfter;
 
     /** What the scripts got from a build, and then from this build with that one's data. */
     private record Facts(List<String> own, List<String> upgraded) {}
@@ -65,9 +67,11 @@ class UserScriptsIT {
             current = runAndUpgrade(directory.resolve("current"), image, image);
             try (Node node = new Node(directory.resolve("before"), newestImage)) {
                 beforeChanges = node.run(NEWEST);
+                turnsBefore = node.startOrderBehindSuspendedRun();
             }
             try (Node node = new Node(directory.resolve("after"), image)) {
                 afterChanges = node.run(NEWEST);
+                turnsAfter = node.startOrderBehindSuspendedRun();
             }
         }
     }
@@ -123,6 +127,13 @@ class UserScriptsIT {
                         "job that cannot move keeps its ID: exit code 0",
                         "days and hours: exit code 0",
                         "days and hours: prints limited");
+    }
+
+    /** The manual of 0.03.2 already promised the new order. */
+    @Test
+    void suspendedRunNoLongerUsesUpItsUsersTurn() {
+        assertThat(turnsBefore.lines()).containsExactly("sweep", "sweep", "single");
+        assertThat(turnsAfter.lines()).containsExactly("single", "sweep", "sweep");
     }
 
     /** The result of 0.03.1 was wrong. */
@@ -187,24 +198,52 @@ class UserScriptsIT {
             return facts;
         }
 
+        /** Root has the GPU and a sweep. The user has a suspended command, and then a job that could start. */
+        String startOrderBehindSuspendedRun() throws IOException, InterruptedException {
+            Path rootHome = Files.createDirectory(home.resolveSibling("root"));
+            asUser("touch turns");
+            as("root", rootHome, """
+                source ../../user-scripts/facts.sh
+                hold turn-gate
+                await turn-gate running
+                for _ in 1 2; do corelink run -d --name turn-sweep -- sh -c 'echo sweep >>../home/turns'; done
+                """);
+            assertThat(asUser("""
+                source ../../user-scripts/facts.sh
+                corelink run --name suspended true &>/dev/null &
+                echo $! >suspended
+                await suspended queued
+                kill -STOP $!
+                timeout 60 sh -c 'until corelink jobs queued | grep -q "not responding"; do sleep 0.2; done' || exit
+                corelink run -d --name turn-single -- sh -c 'echo single >>turns'
+                """)).endsWith("\n0");
+            as("root", rootHome, "source ../../user-scripts/facts.sh; wait_and_release turn-gate turn-sweep");
+            asUser("timeout 60 corelink wait turn-single; kill -KILL $(<suspended)");
+            return Files.readString(home.resolve("turns"));
+        }
+
         private String asUser(String command) throws IOException, InterruptedException {
+            return as(USER, home, command);
+        }
+
+        private String as(String user, Path directory, String command) throws IOException, InterruptedException {
             return Shell.run(new ProcessBuilder(host.in(List.of(
                             "setpriv",
                             "--reuid",
-                            USER,
+                            user,
                             "--regid",
-                            USER,
+                            user,
                             "--clear-groups",
                             "env",
                             "--default-signal",
                             "-i",
-                            "HOME=" + home,
+                            "HOME=" + directory,
                             "TOKEN=" + TOKEN,
                             "PATH=" + image + "/bin:/usr/bin:/bin",
                             "bash",
                             "-c",
                             command)))
-                    .directory(home.toFile()));
+                    .directory(directory.toFile()));
         }
 
         @Override
