@@ -224,9 +224,11 @@ class ReadingStoreTest {
 
     @Test
     void crashBetweenTwoStepsNeitherLosesNorRepeatsRows() throws Exception {
-        record(START, 3, 10);
-        Path closed = files().closed().getFirst().path();
-        byte[] hour = Files.readAllBytes(closed);
+        record(START, 2, 10);
+        // Once the hour is closed, the store's own upkeep may remove its file at any time.
+        byte[] hour = Files.readAllBytes(files().now().path());
+        record(START.plusSeconds(120), 1, 10);
+        Path closed = files().closed(START.plusSeconds(120));
         String now = "2026-12-01T00:01:00Z";
         tidy(now);
         Path day = files().minutes(DAY).path();
