@@ -31,7 +31,7 @@
   <properties>
     <!-- The next release. Scheme X.YY.Z; Z rolls from 9 to the next YY. Builds before it also have their commit, see
          corelink-host/src/main/sh/version. -->
-    <revision>0.03.3</revision>
+    <revision>0.03.4</revision>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <maven.compiler.release>25</maven.compiler.release>
