@@ -29,7 +29,8 @@ public final class ReleasedVersion implements AutoCloseable {
         FIFTH("e696ff59", "format", "format"),
         SIXTH("a50f5de9", "format", "format"),
         SEVENTH("6a7261e4", "format", "format"),
-        EIGHTH("7349f959", "format", "format");
+        EIGHTH("7349f959", "format", "format"),
+        NINTH("4a5e157f1", "format", "format");
 
         private final Path program;
 

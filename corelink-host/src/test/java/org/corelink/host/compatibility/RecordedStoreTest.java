@@ -35,7 +35,18 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The classes that own the files of the data folder read those of each release. {@link RecordedReleasesIT} starts consoles with them. */
 @ParameterizedClass
-@ValueSource(strings = {"549b3bb", "d66828d3", "ee3a351a", "bfe7d449", "e696ff59", "a50f5de9", "6a7261e4", "7349f959"})
+@ValueSource(
+        strings = {
+            "549b3bb",
+            "d66828d3",
+            "ee3a351a",
+            "bfe7d449",
+            "e696ff59",
+            "a50f5de9",
+            "6a7261e4",
+            "7349f959",
+            "4a5e157f1"
+        })
 class RecordedStoreTest {
     private static final HostNames ALPHA = host("alpha", "10.78.0.11");
     private static final HostNames BETA = host("beta", "10.78.0.12");

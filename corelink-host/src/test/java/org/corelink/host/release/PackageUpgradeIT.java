@@ -66,6 +66,7 @@ class PackageUpgradeIT {
         former a50f5de9
         former 6a7261e4
         former 7349f959
+        former 4a5e157f1
         program "$work/2/deb/DEBIAN/preinst" 'exit 1'
         dpkg-deb -Zgzip --build "$work/2/deb" "$work/preinst.deb"
         sed -i 's/^Package: .*/Package: other\\nBreaks: corelink/' "$work/2/deb/DEBIAN/control"
@@ -114,6 +115,8 @@ class PackageUpgradeIT {
         "6a7261e4, 3, No space left on device",
         "7349f959, preinst, returned error exit status 1",
         "7349f959, 3, No space left on device",
+        "4a5e157f1, preinst, returned error exit status 1",
+        "4a5e157f1, 3, No space left on device",
         "1, preinst, returned error exit status 1",
         "1, 3, No space left on device"
     })
