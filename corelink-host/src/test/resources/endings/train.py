@@ -54,6 +54,8 @@ def train(options):
     elif options.save == "command":
         subprocess.check_call(["sleep", str(options.seconds)])
     else:
+        if options.save == "upload":
+            subprocess.Popen([sys.executable, "upload.py"])
         time.sleep(options.seconds)
     print("saving", flush=True)
     time.sleep(0.2)

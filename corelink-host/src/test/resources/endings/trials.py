@@ -13,6 +13,8 @@ def on_sigterm(*_):
     stopping.append(True)
     if style == "forwards":
         child.terminate()
+    elif style == "raises":
+        sys.exit(143)
 
 
 if style != "dies":
@@ -20,7 +22,12 @@ if style != "dies":
 for trial in range(3):
     if stopping and style != "continues":
         break
+    if style == "raises":
+        subprocess.run(command)
+        continue
     child = subprocess.Popen(command)
     while style == "polls" and child.poll() is None:
         time.sleep(0.1)
     child.wait()
+if style == "saves":
+    subprocess.run([sys.executable, "upload.py"])

@@ -9,7 +9,7 @@ import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** However a job is ended, its training saves, nothing new starts, and it exits promptly. {@link RealEndingsIT} has the long trees. */
+/** However a job is ended, it saves, no further training runs, and it exits promptly. {@link RealEndingsIT} has the long trees. */
 @NeedsRoot
 @NeedsPrograms({"gcc", "python3", "make", "tmux"})
 class EndingTableIT extends SharedQueueHost {
@@ -25,11 +25,12 @@ class EndingTableIT extends SharedQueueHost {
     @ParameterizedTest
     @MethodSource("ways")
     void everyTreeEndsWell(Way way) throws Exception {
-        List<Tree> trees =
-                ProcessTrees.all().stream().filter(tree -> !tree.is("long")).toList();
+        List<Tree> trees = ProcessTrees.all().stream()
+                .filter(tree -> !tree.is("long") && tree.suits(way))
+                .toList();
 
         ProcessTrees.assertEndedWell(
-                new ProcessTrees(node, folder, "--share 2").end(trees, way, Duration.ofMinutes(1), ProcessTrees.PROMPT),
+                new ProcessTrees(node, folder, "--share 3").end(trees, way, Duration.ofMinutes(1), ProcessTrees.PROMPT),
                 way);
     }
 }

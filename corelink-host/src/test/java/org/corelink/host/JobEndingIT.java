@@ -93,6 +93,25 @@ class JobEndingIT extends SharedQueueHost {
     }
 
     @Test
+    void secondKillSaysThatItSentNothingAndHowToSendAnother() throws Exception {
+        Files.writeString(folder.resolve(ANNA + "/twice.pl"), """
+            $SIG{TERM} = sub { $signals++ };
+            open PID, ">pid" and print PID "$$\\n" and close PID;
+            sleep 1 until $signals == 2;
+            print "saved\\n";
+            """);
+        String id = node.submit(ANNA, "perl twice.pl");
+        awaitPid();
+
+        String output = node.as(ANNA, "for i in 1 2; do corelink kill " + id + " & done; wait");
+
+        assertThat(output).containsOnlyOnce("Sent nothing to " + id + ", because it got SIGTERM ");
+        assertThat(node.as(ANNA, output.replaceFirst("(?s).*To send one anyway: ([^\n]+).*", "$1")))
+                .startsWith("Killed " + id);
+        assertThat(node.as(ANNA, "corelink logs " + id)).isEqualTo("saved\n0");
+    }
+
+    @Test
     void jobThatWasStartedByHandIsKilledWhileItsGpuCantBeRead() throws Exception {
         node.as(ANNA, "setsid -f perl train.pl >log 2>&1");
         node.host.setProcess(awaitPid(), 0);

@@ -41,6 +41,10 @@ final class ProcessTrees {
         /** The job's own watcher decides, and sends the signals. */
         TIME_LIMIT_WITHOUT_SERVER;
 
+        boolean hasDriver() {
+            return this != OWNER_KILLS_WITHOUT_GPUS && this != TIME_LIMIT_WITHOUT_SERVER;
+        }
+
         boolean isLimit() {
             return this == TIME_LIMIT || this == TIME_LIMIT_WITHOUT_SERVER;
         }
@@ -58,13 +62,17 @@ final class ProcessTrees {
             return way.isLimit() ? "time-limit" : "killed";
         }
 
+        boolean suits(Way way) {
+            return way.hasDriver() || !is("driver");
+        }
+
         int ranks() {
             return is("ranks=2") ? 2 : 1;
         }
     }
 
     /** @param cause the job's {@code resultCause}; empty if it isn't over */
-    record Outcome(boolean isOver, boolean isSaved, int laterStarts, String cause) {}
+    record Outcome(boolean isOver, boolean isSaved, boolean isUploaded, int laterStarts, String cause) {}
 
     private record Job(Tree tree, Path directory, String id) {
         /** The GPU and process ID of each training so far. */
@@ -106,7 +114,11 @@ final class ProcessTrees {
         SoftAssertions.assertSoftly(softly -> outcomes.forEach((tree, outcome) -> softly.assertThat(outcome)
                 .as("%s, %s", tree.name, way)
                 .isEqualTo(new Outcome(
-                        true, tree.is("saves"), tree.is("restarts") ? outcome.laterStarts : 0, tree.cause(way)))));
+                        true,
+                        tree.is("saves"),
+                        tree.is("uploads"),
+                        tree.is("restarts") ? outcome.laterStarts : 0,
+                        tree.cause(way)))));
     }
 
     /**
@@ -141,7 +153,7 @@ final class ProcessTrees {
                 node.host.killConsole();
             }
         }
-        Set<Job> over = awaitExits(jobs, way.isLimit() ? limit.plus(timeout) : timeout);
+        Set<Job> over = awaitExits(jobs, way, way.isLimit() ? limit.plus(timeout) : timeout);
         node.host.setIdle(List.of());
         if (way == Way.TIME_LIMIT_WITHOUT_SERVER) {
             node.host.startConsole();
@@ -167,17 +179,23 @@ final class ProcessTrees {
     }
 
     private void putOnGpus(List<Job> jobs) throws Exception {
+        listStarts(jobs);
+        eventually(() -> assertThat(node.as("0", "corelink jobs --json running").split("\"gpuMemoryBytes\":[1-9]", -1))
+                .hasSize(jobs.size() + 1));
+    }
+
+    /** Only the trees that need it have their later trainings listed, so the others show that their scripts are recognized. */
+    private void listStarts(List<Job> jobs) throws Exception {
         List<String> values = new ArrayList<>();
         Map<String, Integer> counts = new HashMap<>();
         for (Job job : jobs) {
-            for (String[] start : job.starts()) {
+            List<String[]> starts = job.starts();
+            for (String[] start : job.tree.is("driver") ? starts : starts.subList(0, job.tree.ranks())) {
                 int position = counts.merge(start[0], 1, Integer::sum) - 1;
                 values.add("%s.process.%d %s C %d".formatted(start[0], position, start[1], 1L << 30));
             }
         }
         node.host.setIdle(values);
-        eventually(() -> assertThat(node.as("0", "corelink jobs --json running").split("\"gpuMemoryBytes\":[1-9]", -1))
-                .hasSize(jobs.size() + 1));
     }
 
     private void killAsAdmin(String kill) throws Exception {
@@ -203,9 +221,14 @@ final class ProcessTrees {
         return output;
     }
 
-    private static Set<Job> awaitExits(List<Job> jobs, Duration timeout) {
+    private Set<Job> awaitExits(List<Job> jobs, Way way, Duration timeout) {
         try {
-            eventually(timeout, () -> assertThat(jobs).allMatch(Job::isOver));
+            eventually(timeout, () -> {
+                if (way.hasDriver()) {
+                    listStarts(jobs);
+                }
+                assertThat(jobs.stream().allMatch(Job::isOver)).isTrue();
+            });
         } catch (AssertionError e) {
             // The outcomes say which ones are left.
         }
@@ -222,7 +245,8 @@ final class ProcessTrees {
                     .as(job.tree.name)
                     .containsAnyOf("resultCause", UNKNOWN_RESULT));
         }
-        return new Outcome(isOver, isSaved, starts.size() - job.tree.ranks(), isOver ? cause(job) : "");
+        boolean isUploaded = Files.exists(job.directory.resolve("uploaded"));
+        return new Outcome(isOver, isSaved, isUploaded, starts.size() - job.tree.ranks(), isOver ? cause(job) : "");
     }
 
     private String cause(Job job) throws Exception {

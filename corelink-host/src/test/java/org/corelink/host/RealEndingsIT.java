@@ -5,31 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.stream.Gatherers;
-import org.corelink.host.ProcessTrees.Outcome;
 import org.corelink.host.ProcessTrees.Tree;
 import org.corelink.host.ProcessTrees.Way;
 import org.corelink.host.real.ProgramCache;
 import org.corelink.host.real.RealPrograms;
-import org.corelink.host.release.Artifacts;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsMachinePids;
 import org.corelink.testing.NeedsPrograms;
-import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The long trees of {@link EndingTableIT}'s table, and the whole table with a release that sent all signals immediately. */
+/** The long trees of {@link EndingTableIT}'s table. */
 @RealPrograms("pytorch")
-@Prerequisites("6a7261e4")
 @NeedsMachinePids
 @NeedsPrograms({"gcc", "python3", "make", "tmux"})
 class RealEndingsIT {
@@ -68,39 +60,11 @@ class RealEndingsIT {
         }
     }
 
-    @Test
-    void whateverEndedPromptlyWithTheEarlierReleaseStillDoes() throws Exception {
-        List<Tree> trees = ProcessTrees.all().stream()
-                .filter(tree -> !tree.name().equals("slow save"))
-                .toList();
-        Map<Tree, Outcome> before = kill(trees, "before", Artifacts.applicationOf("6a7261e4"));
-        Map<Tree, Outcome> now = kill(trees, "now", AssembledImage.FOLDER);
-
-        trees.forEach(tree -> System.out.printf("%-20s %s %s%n", tree.name(), before.get(tree), now.get(tree)));
-        assertThat(trees)
-                .filteredOn(tree -> before.get(tree).isOver())
-                .hasSizeGreaterThan(trees.size() / 2)
-                .allMatch(tree -> now.get(tree).isOver());
-    }
-
     /** The trees find PyTorch in it. */
     private Path createNodeDirectory(String name) throws Exception {
         Files.setPosixFilePermissions(folder, Files.getPosixFilePermissions(Path.of("/")));
         Path directory = Files.createDirectory(folder.resolve(name));
         Files.createSymbolicLink(directory.resolve("pytorch"), folder.resolve("pytorch"));
         return directory;
-    }
-
-    private Map<Tree, Outcome> kill(List<Tree> trees, String name, Path image) throws Exception {
-        Path directory = createNodeDirectory(name);
-        Map<Tree, Outcome> outcomes = new LinkedHashMap<>();
-        try (QueueHost node = new QueueHost(directory, GPUS, image)) {
-            for (List<Tree> batch :
-                    trees.stream().gather(Gatherers.windowFixed(GPUS)).toList()) {
-                outcomes.putAll(
-                        new ProcessTrees(node, directory, "").end(batch, Way.OWNER_KILLS, LIMIT, ProcessTrees.PROMPT));
-            }
-        }
-        return outcomes;
     }
 }

@@ -259,4 +259,32 @@ class CommonToolsIT {
                 .contains("killed through CoreLink")
                 .endsWith("\n" + ranks);
     }
+
+    /** The third job's trap doesn't exit, so its script goes on to the same training, and to another one that opens its GPU. */
+    @Test
+    void trapsOfASweepUploadTheirCheckpointsAfterAKillAndATimeLimit() throws IOException {
+        for (String file : List.of("job.sh", "upload.py", "finetune.py")) {
+            host.write("/opt/saving/" + file, RealHost.resource("saving/" + file));
+        }
+
+        String output = run("pytorch", SAVING, """
+            cp /opt/saving/* .
+            mkdir storage
+            set -- $(corelink run -d --node any --time 50s --param lr=1e-4,3e-4,1e-3 -- bash job.sh {lr})
+            until [ $(corelink jobs --json running | grep -o 'gpuMemoryBytes":[1-9]' | wc -l) = 3 -o $SECONDS -gt 40 ]; do sleep 1; done
+            corelink kill $1 $3
+            corelink kill $1
+            timeout 100 corelink wait $@
+            for lr in 1e-4 3e-4 1e-3; do
+                tar -xzOf storage/$lr.tar.gz rank0.pt >loaded.pt && python -c 'import torch; torch.load("loaded.pt")' && echo $lr loads
+            done
+            echo went on: */next
+            echo trained: $(cat */trained 2>/dev/null)
+            """);
+
+        assertThat(output)
+                .containsPattern("Sent nothing to ws1/[0-9]+, because it got SIGTERM [0-9]+ seconds ago")
+                .contains("killed through CoreLink", "reached its time limit")
+                .endsWith("1e-4 loads\n3e-4 loads\n1e-3 loads\nwent on: 1e-3/next\ntrained:");
+    }
 }

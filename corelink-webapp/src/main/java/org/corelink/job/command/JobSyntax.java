@@ -55,6 +55,8 @@ public final class JobSyntax {
     static final Option FOUND = Option.flag("--found", "");
 
     static final Option FORCE = Option.flag("--force", "Send SIGKILL instead of SIGTERM. The job can't save its work.");
+    static final Option AGAIN = Option.flag(
+            "--again", "Send SIGTERM even if the job has just got one. Many programs then exit without saving.");
 
     public static final CommandSyntax LOGS = new CommandSyntax(
             "logs",
@@ -98,7 +100,7 @@ public final class JobSyntax {
                     "ID|SEARCH",
                     true,
                     "Jobs such as 17 and ws2/17, or a search. A search lists its matches and asks first."),
-            List.of(FORCE, YES, JSON, FORWARDED, ClientSteps.SINCE),
+            List.of(FORCE, AGAIN, YES, JSON, FORWARDED, ClientSteps.SINCE),
             List.of("corelink kill 17", "corelink kill mine queued"));
 
     public static final CommandSyntax RERUN = new CommandSyntax(

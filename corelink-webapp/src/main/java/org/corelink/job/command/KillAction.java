@@ -16,6 +16,7 @@ import org.corelink.job.JobState;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.kill.JobKiller;
+import org.corelink.job.kill.JobKiller.Signal;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
@@ -105,7 +106,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
                             + " slurm/4711.");
         }
         ClientSteps steps = new ClientSteps();
-        Set<JobId> refused = killer.kill(here, jobs.caller(), arguments.has(JobSyntax.FORCE), steps).stream()
+        Set<JobId> refused = killer.kill(here, jobs.caller(), signal(), steps).stream()
                 .flatMap(job -> job.parts().stream())
                 .map(JobId::of)
                 .collect(Collectors.toSet());
@@ -113,12 +114,22 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
                         own.stream().filter(id -> !refused.contains(id)), inSlurm.jobs().keySet().stream())
                 .toList();
         jobs.forward(all, JobSyntax.KILL, this::passOn, steps);
+        if (signal() == Signal.TERM_AGAIN && !inSlurm.jobs().isEmpty()) {
+            steps.warn("Warning: --again has no effect on Slurm's jobs, because Slurm only sends SIGTERM once.");
+        }
         inSlurm.cancel(arguments.has(JobSyntax.FORCE), steps);
         return (awaited.isEmpty() ? steps : steps.again(jobs.now(), jobs.now(), passOn(awaited))).reply();
     }
 
+    private Signal signal() {
+        if (arguments.has(JobSyntax.FORCE)) {
+            return Signal.KILL;
+        }
+        return arguments.has(JobSyntax.AGAIN) ? Signal.TERM_AGAIN : Signal.TERM;
+    }
+
     private List<String> passOn(List<JobId> ids) {
-        return JobSyntax.arguments(arguments, List.of(JobSyntax.FORCE, CommandSyntax.JSON), ids);
+        return JobSyntax.arguments(arguments, List.of(JobSyntax.FORCE, JobSyntax.AGAIN, CommandSyntax.JSON), ids);
     }
 
     /** Waits for the jobs of this node to end, and says what became of them. */

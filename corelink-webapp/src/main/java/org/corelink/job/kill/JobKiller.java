@@ -1,6 +1,7 @@
 package org.corelink.job.kill;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.access.AuditLog.AuditEvent;
@@ -34,6 +36,7 @@ import org.corelink.job.queue.HostPrograms;
 import org.corelink.job.queue.QueueEffect.Outcome;
 import org.corelink.job.queue.QueueEffect.Reply;
 import org.corelink.job.run.RunMessages;
+import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.gpu.GpuProcess.Owner;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.RunningProcess;
@@ -58,6 +61,13 @@ public final class JobKiller {
     private final Supplier<ClusterView> view;
     private final AuditLog audit;
     private final SentSigterms sigterms = new SentSigterms();
+
+    public enum Signal {
+        /** SIGTERM, unless the job is still saving after one. */
+        TERM,
+        TERM_AGAIN,
+        KILL
+    }
 
     /** Who asks. The address is empty for a local command. */
     record Requester(String user, String address) {
@@ -132,13 +142,30 @@ public final class JobKiller {
                 .toList();
     }
 
-    /** Whether the job is still saving after a SIGTERM, so that this one is only audited. */
-    private boolean skipsRepeatedSigterm(Job job, KillPlan plan, boolean isForced, Requester requester) {
-        if (isForced || sigterms.claim(plan)) {
-            return false;
+    /**
+     * Call it before a job gets a signal. If the job is still saving after a SIGTERM, this one must not be sent, and the result says how long
+     * ago that was.
+     */
+    Optional<Duration> claimSignal(Job job, KillPlan plan, Signal signal, Requester requester) {
+        Optional<Duration> earlier = Optional.empty();
+        synchronized (sigterms) {
+            if (signal == Signal.TERM) {
+                earlier = sigterms.find(job::hasId, plan, hasExpired(job), System.nanoTime());
+            }
+            if (signal != Signal.KILL && earlier.isEmpty()) {
+                sigterms.add(job.id(), plan.processes(), System.nanoTime());
+            }
         }
-        audit(requester, job, null, signalName(false), "already sent");
-        return true;
+        earlier.ifPresent(_ -> audit(requester, job, null, signalName(false), "already sent"));
+        return earlier;
+    }
+
+    /** The IDs of the processes that the driver lists on this node. */
+    public Set<Long> gpuProcesses() {
+        return view.get().self().stream()
+                .flatMap(KillPlan::gpuProcesses)
+                .map(GpuProcess::pid)
+                .collect(Collectors.toSet());
     }
 
     private static boolean hasExpired(Job job) {
@@ -190,8 +217,9 @@ public final class JobKiller {
      * Serves {@code corelink kill}. The command sends the signals that its user may send, so one's own jobs need no root server. If any job
      * is another user's, nothing happens. Returns the jobs that couldn't be killed for another reason, which the steps give.
      */
-    public List<Job> kill(List<JobStatus> jobs, Caller caller, boolean isForced, ClientSteps steps)
+    public List<Job> kill(List<JobStatus> jobs, Caller caller, Signal signal, ClientSteps steps)
             throws CommandException, InterruptedException {
+        boolean isForced = signal == Signal.KILL;
         Requester requester = Requester.of(caller);
         List<Job> open = jobs.stream()
                 .filter(status -> !status.state().isOver())
@@ -223,7 +251,7 @@ public final class JobKiller {
             }
         }
         for (Map.Entry<Job, KillPlan> each : plans.entrySet()) {
-            signalFor(caller, each.getKey(), each.getValue(), isForced, steps);
+            signalFor(caller, each.getKey(), each.getValue(), signal, steps);
             warnOfOwnJobs(each.getKey(), open, steps);
         }
         return refused;
@@ -264,8 +292,9 @@ public final class JobKiller {
         return own.obstacle() == null ? own : possible;
     }
 
-    private void signalFor(Caller caller, Job job, KillPlan plan, boolean isForced, ClientSteps steps)
+    private void signalFor(Caller caller, Job job, KillPlan plan, Signal signal, ClientSteps steps)
             throws InterruptedException {
+        boolean isForced = signal == Signal.KILL;
         List<RunningProcess> processes = plan.processes();
         if (isForced && plan.missesContainer()) {
             steps.warn("Warning: Docker can't pass SIGKILL on, so the container of " + job.shortId()
@@ -279,10 +308,10 @@ public final class JobKiller {
                     + " --force " + ShellWord.of(job.shortId()));
         }
         Requester requester = Requester.of(caller);
-        if (canSignal(caller, processes)) {
-            if (skipsRepeatedSigterm(job, plan, isForced, requester)) {
-                return;
-            }
+        Optional<Duration> earlier = claimSignal(job, plan, signal, requester);
+        if (earlier.isPresent()) {
+            steps.warn(describeRepetition(job, earlier.get()));
+        } else if (canSignal(caller, processes)) {
             for (RunningProcess process : processes) {
                 recorder.ifPresent(records -> records.onKill(process));
                 audit(requester, job, process, signalName(isForced), "sent by the command");
@@ -297,12 +326,20 @@ public final class JobKiller {
                         order.later(),
                         order.first(),
                         bounds.run(),
-                        bounds.shared());
+                        bounds.shared(),
+                        plan.trainingScripts());
             }
         } else if (signal(job, plan, isForced, requester).size() < processes.size()) {
             steps.warn("Couldn't signal all processes of " + job.shortId() + ". CoreLink's log has the details.")
                     .exitCode(CommandException.FAILED);
         }
+    }
+
+    static String describeRepetition(Job job, Duration age) {
+        return "Sent nothing to " + job.shortId() + ", because it got SIGTERM "
+                + Plural.counted(age.toSeconds(), "second")
+                + " ago, and another can interrupt its saving. To send one anyway: corelink kill --again "
+                + ShellWord.of(job.shortId());
     }
 
     private static boolean canSignal(Caller caller, List<RunningProcess> processes) {
@@ -328,17 +365,14 @@ public final class JobKiller {
         audit(requester, job, null, signalName(isForced), "refused: " + EnumWords.spaced(obstacle));
     }
 
-    /** Has the server send the signals. Returns the processes that got one, had already exited, or get theirs later. */
+    /** Has the server send the signals, after {@link #claimSignal}. Returns the processes that got one, had already exited, or get theirs later. */
     List<RunningProcess> signal(Job job, KillPlan plan, boolean isForced, Requester requester)
             throws InterruptedException {
-        if (skipsRepeatedSigterm(job, plan, isForced, requester)) {
-            return plan.processes();
-        }
         SignalOrder order = SignalOrder.of(plan, isForced);
         JobEnding ending = new JobEnding(plan, order);
         List<RunningProcess> signaled = signalAll(job, order.first(), isForced, requester);
         if (signaled.size() < order.first().size()) {
-            sigterms.release(plan);
+            sigterms.remove(job.id());
         }
         signaled.addAll(order.later());
         if (!isForced) {
@@ -349,7 +383,7 @@ public final class JobKiller {
 
     private void follow(Job job, JobEnding ending, Requester requester) {
         try {
-            ending.follow(processes -> signalAll(job, processes, false, requester));
+            ending.follow(this::gpuProcesses, processes -> signalAll(job, processes, false, requester));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -4,6 +4,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import jakarta.servlet.http.HttpSession;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import org.corelink.job.JobState;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.kill.JobKiller.Signal;
 import org.corelink.job.kill.KillPlan.Obstacle;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
@@ -112,12 +114,18 @@ public final class KillJobServlet extends FormServlet {
             if (processes.isEmpty()) {
                 return;
             }
-            List<RunningProcess> signaled = killer.signal(job, plan, isForced, requester());
+            Signal signal = isForced ? Signal.KILL : Signal.TERM;
+            Optional<Duration> earlier = killer.claimSignal(job, plan, signal, requester());
+            List<RunningProcess> signaled =
+                    earlier.isPresent() ? processes : killer.signal(job, plan, isForced, requester());
+            String repetition = earlier.map(age -> " " + JobKiller.describeRepetition(job, age))
+                    .orElse("");
             new KilledJob(
                             job.id(),
+                            plan,
                             signaled,
-                            processes.size() - signaled.size(),
-                            plan.describeSpared(),
+                            plan.describeSpared() + repetition,
+                            earlier.isPresent(),
                             isForced,
                             System.nanoTime())
                     .storeIn(request.getSession());

@@ -180,6 +180,13 @@ record KillPlan(
                 .toList();
     }
 
+    /** Read them before the signal. */
+    Set<String> trainingScripts() {
+        return TrainingScript.ofJob(
+                processes.stream().map(SignalOrder::source).toList(),
+                workers.stream().map(SignalOrder::source).toList());
+    }
+
     /** The job's processes now: those of {@code known} that are left, and what the job has started since. */
     List<RunningProcess> rescan(List<RunningProcess> known) {
         Stream<RunningProcess> started = bounds.roots.stream()
@@ -224,11 +231,15 @@ record KillPlan(
                 .collect(Collectors.toSet());
     }
 
-    /** The owners of those processes that still exist. */
-    private static List<Owner> owners(NodeView self, Set<Long> pids) {
+    static Stream<GpuProcess> gpuProcesses(NodeView self) {
         return self.state().gpus().stream()
                 .flatMap(gpu -> Stream.ofNullable(gpu.reading().processes()))
-                .flatMap(List::stream)
+                .flatMap(List::stream);
+    }
+
+    /** The owners of those processes that still exist. */
+    private static List<Owner> owners(NodeView self, Set<Long> pids) {
+        return gpuProcesses(self)
                 .filter(process -> pids.contains(process.pid()))
                 .map(GpuProcess::owner)
                 .filter(owner -> owner.running() != null && owner.running().isThere())

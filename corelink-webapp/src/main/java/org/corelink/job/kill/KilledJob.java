@@ -11,14 +11,20 @@ import org.corelink.shared.Impure;
  * The job that the user of a session killed last. Its page shows what became of it.
  *
  * @param signaled the processes that got the signal
- * @param failed how many couldn't be signaled
- * @param remains what the user had no right to signal, and how to stop it; may be empty
+ * @param remains what got no signal, and how to stop it; may be empty
+ * @param isRepeated whether nothing was sent, because they already had the signal
  * @param isForced whether the signal was SIGKILL instead of SIGTERM
  * @param sentNanos monotonic time of the request
  */
 @Impure
 public record KilledJob(
-        String id, List<RunningProcess> signaled, int failed, String remains, boolean isForced, long sentNanos) {
+        String id,
+        KillPlan plan,
+        List<RunningProcess> signaled,
+        String remains,
+        boolean isRepeated,
+        boolean isForced,
+        long sentNanos) {
     /** A job has this long to exit before SIGKILL is allowed. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
@@ -32,8 +38,9 @@ public record KilledJob(
         session.setAttribute(KilledJob.class.getName(), this);
     }
 
+    /** With what they have started since, such as an upload. */
     List<RunningProcess> survivors() {
-        return signaled.stream().filter(RunningProcess::isThere).toList();
+        return plan.rescan(signaled);
     }
 
     boolean mayForce(long nowNanos) {
@@ -57,9 +64,18 @@ public record KilledJob(
     Progress progress(long nowNanos) {
         int running = survivors().size();
         boolean offersForce = running > 0 && mayForce(nowNanos);
-        String pending = offersForce ? "kill.stays" : running > 0 ? "kill.sent" : "kill.done";
-        return new Progress(
-                failed > 0 ? "kill.failed" : pending, signal(), signaled.size(), running, failed, offersForce, remains);
+        int failed = plan.processes().size() - signaled.size();
+        String message;
+        if (failed > 0) {
+            message = "kill.failed";
+        } else if (running == 0) {
+            message = "kill.done";
+        } else if (offersForce) {
+            message = "kill.stays";
+        } else {
+            message = isRepeated ? "kill.waiting" : "kill.sent";
+        }
+        return new Progress(message, signal(), signaled.size(), running, failed, offersForce, remains);
     }
 
     private String signal() {

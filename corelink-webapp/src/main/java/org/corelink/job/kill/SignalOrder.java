@@ -13,8 +13,8 @@ import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
 /**
- * The order in which a job's processes get SIGTERM, so that a training can save its checkpoint and nothing new starts. {@link JobEnding}
- * sends the later signals. {@code lib/job-signal} has the same rule for a time limit without the server, and {@code EndingTableIT} tests both.
+ * The order in which a job's processes get SIGTERM, so that a training can save its checkpoint and nothing new starts. {@link EndingRule}
+ * decides on the later signals. {@code lib/job-limit} has the same rule for a time limit without the server, and {@code EndingTableIT} tests both.
  *
  * <ol>
  *   <li>The GPU processes come first. Those that handle the signal are the trainings. If no GPU process is known, as after a driver update,
@@ -88,14 +88,15 @@ record SignalOrder(List<RunningProcess> first, List<RunningProcess> trainings, L
     }
 
     private static boolean hasOwnHandler(LinuxProcess process) {
-        String program = program(process);
-        return process.handles(SIGTERM)
-                && !SHELL.matcher(program).matches()
-                && !HeldPrograms.LAUNCHERS.contains(program);
+        return process.handles(SIGTERM) && !isShell(process) && !HeldPrograms.LAUNCHERS.contains(program(process));
+    }
+
+    static boolean isShell(LinuxProcess process) {
+        return SHELL.matcher(program(process)).matches();
     }
 
     /** Whether it only runs other programs. */
-    private static boolean isWrapper(LinuxProcess process) {
+    static boolean isWrapper(LinuxProcess process) {
         List<LinuxProcess> children = process.children();
         return !children.isEmpty() && children.stream().noneMatch(SignalOrder::isCopyOfParent);
     }
@@ -108,15 +109,15 @@ record SignalOrder(List<RunningProcess> first, List<RunningProcess> trainings, L
                 .anyMatch(SignalOrder::hasOwnHandler);
     }
 
-    private static boolean isCopyOfParent(LinuxProcess process) {
+    static boolean isCopyOfParent(LinuxProcess process) {
         return process.stat().filter(ProcStat::isFork).isPresent() || isMultiprocessing(process);
     }
 
-    private static boolean isMultiprocessing(LinuxProcess process) {
+    static boolean isMultiprocessing(LinuxProcess process) {
         return process.arguments().stream().anyMatch(argument -> argument.contains("from multiprocessing."));
     }
 
-    static String program(LinuxProcess process) {
+    private static String program(LinuxProcess process) {
         return Objects.requireNonNullElse(ProgramName.of(process.arguments()), "");
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,6 +25,11 @@ public record LinuxProcess(Path directory) {
 
     private static final int MAX_THREADS = 1_024;
     private static final int MAX_EXEC_MILLIS = 2_000;
+    private static final int S_IFMT = 0xf000;
+    private static final int S_IFIFO = 0x1000;
+
+    /** The flags are octal, and their lowest two bits are the access mode. */
+    private static final Pattern READ_ONLY = Pattern.compile("^flags:\\s++[0-7]*[04]$", Pattern.MULTILINE);
 
     /** Bytes that a process and its exited children have transferred through any file or pipe, and to and from storage. NaN is unknown. */
     public record Io(double anyBytes, double readBytes, double writtenBytes) {}
@@ -206,6 +212,37 @@ public record LinuxProcess(Path directory) {
         return ProcFiles.list(directory.resolve("fd"), "*").stream().flatMap(link -> ProcFiles.target(link).stream());
     }
 
+    /** Whether it has yet to reach the end of a regular file that it has opened for reading. Its standard streams don't count. */
+    public boolean isReadingFile() {
+        return ProcFiles.list(directory.resolve("fd"), "{[3-9],[1-9][0-9]*}").stream()
+                .anyMatch(this::isPartlyRead);
+    }
+
+    private boolean isPartlyRead(Path link) {
+        String info = KernelText.readShort(directory.resolve("fdinfo").resolve(link.getFileName()));
+        try {
+            return READ_ONLY.matcher(info).find()
+                    && Files.isRegularFile(link)
+                    && KernelText.value(info, "pos:") < Files.size(link);
+        } catch (IOException e) {
+            // It was closed.
+            return false;
+        }
+    }
+
+    /** Whether its standard input is a pipe that it hasn't inherited, as in the later stages of a pipeline. */
+    public boolean readsOwnPipe() {
+        Path input = directory.resolve("fd/0");
+        try {
+            boolean isPipe = ((int) Files.getAttribute(input, "unix:mode") & S_IFMT) == S_IFIFO;
+            return isPipe
+                    && parent().filter(parent -> isSameFile(input, parent.directory.resolve("fd/0")))
+                            .isEmpty();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
     public Cgroups cgroups() {
         return Cgroups.parse(ProcFiles.read(directory.resolve("cgroup")));
     }
@@ -222,6 +259,11 @@ public record LinuxProcess(Path directory) {
                         KernelText.value(text, "rchar:") + KernelText.value(text, "wchar:"),
                         KernelText.value(text, "read_bytes:"),
                         KernelText.value(text, "write_bytes:")));
+    }
+
+    /** The bytes that it and its exited children have written to any file or pipe; NaN if unknown. */
+    public double writtenAnywhere() {
+        return KernelText.value(KernelText.readShort(directory.resolve("io")), "wchar:");
     }
 
     /** The kernel function in which its main thread sleeps; empty if unknown. */

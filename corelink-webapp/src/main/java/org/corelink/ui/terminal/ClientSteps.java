@@ -72,6 +72,7 @@ public final class ClientSteps {
      * @param first they already have their signal
      * @param run the value of {@code CORELINK_RUN} in the job's processes; may be empty
      * @param shared the IDs of processes that must not be taken for the job's
+     * @param scripts those of its trainings, which it must not start again
      */
     public ClientSteps signalLater(
             Duration grace,
@@ -79,17 +80,12 @@ public final class ClientSteps {
             List<RunningProcess> later,
             List<RunningProcess> first,
             String run,
-            Set<Long> shared) {
+            Set<Long> shared,
+            Set<String> scripts) {
         String sharedIds = shared.stream().map(String::valueOf).collect(Collectors.joining(" "));
-        return add(
-                "signal-later",
-                Stream.of(
-                        grace.toSeconds(),
-                        identities(trainings),
-                        identities(later),
-                        identities(first),
-                        run,
-                        sharedIds));
+        Stream<?> fields = Stream.of(
+                grace.toSeconds(), identities(trainings), identities(later), identities(first), run, sharedIds);
+        return add("signal-later", Stream.concat(fields, scripts.stream()));
     }
 
     private static String identities(List<RunningProcess> processes) {

@@ -58,6 +58,23 @@ public record GpuOpeners(ProcessTable table, List<ProcessKindRule> rules) {
                 .map(GpuOpeners::describe);
     }
 
+    /**
+     * Whether a process has a GPU open for work. One that has only asked NVIDIA's libraries about the GPUs, as a monitor or
+     * {@code torch.cuda.is_available()} does, has no CUDA context in its memory map.
+     */
+    public static boolean computes(LinuxProcess process) {
+        List<String> files = process.openFiles().map(Path::toString).toList();
+        if (files.contains("/dev/kfd") || files.contains("/dev/dxg")) {
+            return true;
+        }
+        if (files.stream().noneMatch(DEVICE.asMatchPredicate())) {
+            return false;
+        }
+        String mappings = ProcFiles.read(process.directory().resolve("maps"));
+        boolean hasLibrary = mappings.contains("/libcuda.so") || mappings.contains("/libnvidia-ml");
+        return mappings.contains("/dev/nvidia-uvm") || !hasLibrary;
+    }
+
     private boolean isWork(LinuxProcess process, boolean isListComplete) {
         List<String> devices = process.openFiles()
                 .map(Path::toString)
