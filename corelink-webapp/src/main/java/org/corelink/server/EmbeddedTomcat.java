@@ -146,7 +146,8 @@ public final class EmbeddedTomcat implements AutoCloseable {
                 .addValve(new PathValve(config.settings().access().path()));
         tomcat.getHost().getPipeline().addValve(new SameOriginValve());
         tomcat.getHost().getPipeline().addValve(new PlainWebSocketValve());
-        LoginService login = LoginService.start(config, accounts);
+        TomcatConnector connector = new TomcatConnector(tomcat.getConnector(), config, nodeTls, site);
+        LoginService login = LoginService.start(config, accounts, connector::isLoopbackOnly);
         tomcat.getHost().getPipeline().addValve(new ContextValve());
         tomcat.getHost().getPipeline().addValve(new SessionCookie());
         tomcat.getHost().getPipeline().addValve(new FormerIdValve());
@@ -155,8 +156,7 @@ public final class EmbeddedTomcat implements AutoCloseable {
         tomcat.getHost().getPipeline().addValve(new ParametersValve());
         StandardContext context = ConsoleContext.of(config, tomcat, login);
         tomcat.getHost().addChild(context);
-        ServerContext handover =
-                new ServerContext(config, login, new TomcatConnector(tomcat.getConnector(), config, nodeTls, site), ca);
+        ServerContext handover = new ServerContext(config, login, connector, ca);
         context.getPipeline().addValve(new AllowedAddressValve(config.data(), handover::interfaces, login.audit()));
         context.getServletContext().setAttribute(ServerContext.ATTRIBUTE, handover);
         certificates.start(handover.connector());

@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
@@ -86,7 +87,12 @@ public final class LoginService implements AutoCloseable {
     private final Map<String, Future<AccessDecision>> checks = new ConcurrentHashMap<>();
     private final ExecutorService writer = BlockingThreads.upTo(1, "login-sessions");
 
-    private LoginService(AccountCheck accounts, RoleFile roles, ServerConfig config, LinkHosts linkHosts) {
+    private LoginService(
+            AccountCheck accounts,
+            RoleFile roles,
+            ServerConfig config,
+            LinkHosts linkHosts,
+            BooleanSupplier isLoopbackOnly) {
         this.accounts = accounts;
         this.roles = roles;
         auditFile = config.data().resolve("audit.log");
@@ -99,11 +105,7 @@ public final class LoginService implements AutoCloseable {
         review = new AccountReview(accounts, roles, sessions, allowed);
         links = new LoginLinks(accounts, roles, allowed, audit);
         linkCommand = new LinkCommand(
-                links,
-                linkHosts,
-                config.certificate(),
-                !(accounts instanceof PamClient),
-                config.simulation().isDemo());
+                links, linkHosts, config.certificate(), !(accounts instanceof PamClient), isLoopbackOnly);
         realm = new ConsoleRealm(new PamConfiguration(accounts, roles), audit);
         signIn = realm.signIn();
         dialogs = new SignInDialogs(signIn);
@@ -140,7 +142,8 @@ public final class LoginService implements AutoCloseable {
      *
      * @throws StartException if the accounts cannot be asked
      */
-    public static LoginService start(ServerConfig config, Accounts accounts) throws StartException {
+    public static LoginService start(ServerConfig config, Accounts accounts, BooleanSupplier isLoopbackOnly)
+            throws StartException {
         try {
             LinkHosts linkHosts = linkHosts(config);
             long uid = RunningProcess.ownerOf(LinuxProcess.PROC.resolve("self"));
@@ -151,7 +154,7 @@ public final class LoginService implements AutoCloseable {
             RoleFile roles = new RoleFile(
                     config.data().resolve("roles"),
                     check instanceof PamPool ? OptionalLong.of(uid) : OptionalLong.empty());
-            LoginService login = new LoginService(check, roles, config, linkHosts);
+            LoginService login = new LoginService(check, roles, config, linkHosts, isLoopbackOnly);
             login.startTimers();
             return login;
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package org.corelink.server.tomcat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +37,12 @@ public final class TomcatConnector implements ConnectorControl {
 
     private Http11NioProtocol protocol() {
         return (Http11NioProtocol) connector.getProtocolHandler();
+    }
+
+    /** Whether it listens on an address that no other machine can reach. */
+    public boolean isLoopbackOnly() {
+        InetAddress address = protocol().getAddress();
+        return address != null && address.isLoopbackAddress();
     }
 
     /** The settings for clients that ask for no name of the site's certificate. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.corelink.auth.LoginLinks;
 import org.corelink.auth.LoginLinks.Requester;
 import org.corelink.auth.access.AccessRefusal;
@@ -39,11 +40,11 @@ public final class LinkCommand {
     private final LinkHosts hosts;
     private final Path certificate;
     private final boolean isRunByUser;
-    private final boolean isLoopbackOnly;
+    private final BooleanSupplier isLoopbackOnly;
 
     /** @param isRunByUser false in the container of {@code corelink start}, whose user ID nobody has proven to be theirs */
     public LinkCommand(
-            LoginLinks links, LinkHosts hosts, Path certificate, boolean isRunByUser, boolean isLoopbackOnly) {
+            LoginLinks links, LinkHosts hosts, Path certificate, boolean isRunByUser, BooleanSupplier isLoopbackOnly) {
         this.certificate = certificate;
         this.links = links;
         this.hosts = hosts;
@@ -73,7 +74,7 @@ public final class LinkCommand {
     }
 
     private LocalReply reply(LoginLinks.Created link, List<String> arguments, int port) {
-        List<String> bases = isLoopbackOnly
+        List<String> bases = isLoopbackOnly.getAsBoolean()
                 ? List.of(hosts.localUrl(port))
                 : hosts.urls(
                         port, isNodeCertified() && nodeResolves(), address(arguments, SSH), address(arguments, LAN));
