@@ -79,6 +79,11 @@ public final class JobTracker {
         return Optional.ofNullable(lastSent.get(user));
     }
 
+    /** How long this server has followed the cluster's jobs. */
+    public synchronized Duration uptime(Instant now) {
+        return started == null ? Duration.ZERO : Duration.between(started, now);
+    }
+
     /** The jobs that have started and aren't over, the most GPUs first. */
     public List<JobStatus> runs() {
         return lists.open.stream().filter(status -> status.job().hasStarted()).toList();

@@ -62,6 +62,9 @@ public record JobLookup(
     /** A job is listed here within this time after its node was chosen. */
     private static final Duration ARRIVAL = Duration.ofSeconds(3);
 
+    /** After this time, a server lists all nodes that it knew before its start, even those that are offline. */
+    private static final Duration DISCOVERY = Duration.ofSeconds(90);
+
     private static final Pattern ID = Pattern.compile("(?:([^/\\s,]++)/)?([0-9]{1,18})");
 
     /** The longer prefix is for a cluster that has a node named slurm. */
@@ -600,11 +603,39 @@ public record JobLookup(
                 .collect(Collectors.toMap(JobId::of, part -> part, (first, _) -> first));
     }
 
+    /** The jobs whose node will report no result, each with the message for its user. A node can be unlisted for a moment, as after a start. */
+    Map<JobId, String> unknownResults(List<JobId> ids) {
+        Set<JobId> unlisted = ids.stream().filter(this::isOnUnlistedNode).collect(Collectors.toSet());
+        Map<JobId, String> messages = new HashMap<>();
+        if (!unlisted.isEmpty() && tracker.uptime(now).compareTo(DISCOVERY) > 0) {
+            unlisted.forEach(id -> messages.put(id, describeRemoval("Its node", name(id))));
+            for (JobPart part : tracker.records(Instant.MIN, part -> unlisted.contains(JobId.of(part)))) {
+                if (part.record().isOver() || part.lastOnline().isAfter(now.minus(DISCOVERY))) {
+                    messages.remove(JobId.of(part));
+                } else {
+                    messages.put(JobId.of(part), describeRemoval(part.host(), part.shortId()));
+                }
+            }
+        }
+        lostInReinstallation(ids)
+                .forEach((id, part) -> messages.put(
+                        id,
+                        part.host() + " was reinstalled, so the result of " + part.shortId()
+                                + " is unknown. Submit the job again."));
+        return messages;
+    }
+
+    private static String describeRemoval(String node, String job) {
+        return "The result of " + job + " is unknown. " + node
+                + " is no longer in the cluster, and the job may still be running there. Check that node before you"
+                + " submit it again.";
+    }
+
     private boolean isOnUnlistedNode(JobId id) {
         return !id.isInSlurm() && view.node(id.node()).isEmpty();
     }
 
-    private boolean isOnFormerNode(JobEntry entry) {
+    boolean isOnFormerNode(JobEntry entry) {
         List<JobId> ids = ids(entry);
         return !ids.isEmpty() && ids.stream().allMatch(this::isOnUnlistedNode);
     }

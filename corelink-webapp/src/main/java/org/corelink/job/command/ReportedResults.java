@@ -15,10 +15,12 @@ import org.corelink.shared.files.StateFile;
  * Remembers which results {@code wait} has given each user on this node, also after a restart. Thread-safe.
  *
  * <p>A line of the file has a time in milliseconds, a job's ID and a user. The ID {@code *} stands for all jobs submitted before that time.
+ * Results that were given as unknown have a suffix after the user, so {@code *} doesn't cover them.
  */
 @Impure
 public final class ReportedResults {
     private static final String ALL = "*";
+    private static final String UNKNOWN = " unknown";
     private static final int MAX_ENTRIES = 10_000;
     private static final int MAX_PENDING = 100;
     private static final int MAX_BYTES = 4 << 20;
@@ -58,6 +60,14 @@ public final class ReportedResults {
     synchronized boolean contains(String user, JobId id, Instant submitted, Instant now) {
         Instant all = times.getOrDefault(new Key(ALL, user), Instant.MIN);
         return times.containsKey(new Key(id, user)) || (!submitted.isAfter(all) && !all.isAfter(now));
+    }
+
+    synchronized boolean containsUnknown(String user, JobId id) {
+        return times.containsKey(new Key(id, user + UNKNOWN));
+    }
+
+    void addUnknown(String user, List<JobId> ids, Instant now) {
+        add(user + UNKNOWN, ids, now);
     }
 
     /** These results only count once the wait is complete, because an interrupted one never returns their exit code. */

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.Exit;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
-import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
@@ -46,17 +46,18 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         List<JobId> ids = ids();
         Map<JobId, JobRecord> records = jobs.records(ids);
         ClientSteps steps = new ClientSteps();
-        Map<JobId, JobPart> lostJobs = jobs.lostInReinstallation(ids);
+        Map<JobId, String> lostJobs = jobs.unknownResults(ids);
         List<JobId> over = ids.stream()
-                .takeWhile(id -> records.containsKey(id)
-                        && (Objects.requireNonNull(records.get(id)).isOver() || lostJobs.containsKey(id)))
+                .takeWhile(id -> lostJobs.containsKey(id)
+                        || (records.containsKey(id)
+                                && Objects.requireNonNull(records.get(id)).isOver()))
                 .toList();
         Map<JobId, JobEntry> entries = over.isEmpty() ? Map.of() : JobLookup.byId(jobs.listWith(over));
         List<JobId> reported = new ArrayList<>();
         int done = 0;
         for (JobId id : over) {
             JobEntry entry = entries.get(id);
-            JobPart lost = lostJobs.get(id);
+            String lost = lostJobs.get(id);
             if (lost != null) {
                 reportLost(lost, entry, steps);
                 done++;
@@ -81,6 +82,9 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         Instant start = ClientSteps.since(arguments).orElse(jobs.now());
         ReportedResults.Wait wait = new ReportedResults.Wait(jobs.caller().person(), start.toEpochMilli());
         sweeps.reported().hold(wait, reported);
+        List<JobId> unknown =
+                ids.stream().limit(done).filter(lostJobs::containsKey).toList();
+        sweeps.reported().addUnknown(wait.user(), unknown, jobs.now());
         if (rest.isEmpty()) {
             sweeps.onCompleted(wait, jobs);
             return steps.reply();
@@ -126,13 +130,11 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         return steps.reply();
     }
 
-    private void reportLost(JobPart job, @Nullable JobEntry entry, ClientSteps steps) {
+    private void reportLost(String message, @Nullable JobEntry entry, ClientSteps steps) {
         if (entry != null && arguments.has(CommandSyntax.JSON)) {
             steps.print(List.of(JobListJson.line(entry, jobs.view())));
         }
-        steps.warn(job.host() + " was reinstalled, so the result of " + job.shortId()
-                        + " is unknown. Submit the job again.")
-                .exitCode(CommandException.NO_EXIT_CODE);
+        steps.warn(message).exitCode(CommandException.NO_EXIT_CODE);
     }
 
     /** Only its owner's files can have the result of the first job. */
@@ -207,7 +209,8 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
                     .filter(job -> job.getValue().isOver())
                     .forEach(job -> active.remove(job.getKey()));
         }
-        if (active.isEmpty()) {
+        List<JobId> lost = onFormerNodes(latest, words);
+        if (active.isEmpty() && lost.isEmpty()) {
             throw CommandException.usage("No queued or running job matches this search."
                     + Optional.of(jobs.adviceOnNames(words))
                             .filter(advice -> !advice.isEmpty())
@@ -221,7 +224,20 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         active.addAll(inOrder(latest.search(list, words, Mode.SCRIPT)).stream()
                 .filter(earlier::contains)
                 .toList());
-        return inOrder(list.filter(entry -> JobLookup.ids(entry).stream().anyMatch(active::contains)));
+        List<JobId> found =
+                inOrder(list.filter(entry -> JobLookup.ids(entry).stream().anyMatch(active::contains)));
+        // A known failure decides the exit code before an unknown result does.
+        return Stream.concat(found.stream(), lost.stream()).distinct().toList();
+    }
+
+    /** The matching jobs that hadn't finished when their node left. Like any result, each is only reported once. */
+    private List<JobId> onFormerNodes(JobLookup latest, List<String> words) throws CommandException {
+        JobList matches = latest.search(latest.list(JobPeriod.HOUR), words, Mode.SCRIPT)
+                .filter(entry ->
+                        entry.status() != null && !entry.status().state().isOver() && latest.isOnFormerNode(entry));
+        return inOrder(matches).stream()
+                .filter(id -> !sweeps.reported().containsUnknown(jobs.caller().person(), id))
+                .toList();
     }
 
     private static List<JobId> active(JobLookup jobs, List<String> words) throws CommandException {

@@ -35,7 +35,9 @@ import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.QueueEngine;
 import org.corelink.job.WaitReason;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.TestReplicas;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.slurm.SlurmListing;
@@ -377,6 +379,69 @@ class JobsActionTest {
                 .contains("ws1/1 (train.py)", "the result of ws2/8 is unknown", "125");
         assertThat(reported.contains("anna", new JobId(self.id(), 1), now.minusSeconds(300), Instant.now()))
                 .isTrue();
+    }
+
+    /** Job 8 was queued on ws3, which isn't listed. The server has run for {@code uptime} minutes, and last saw ws3 {@code unseen} ago. */
+    private String waitWithoutWs3(int uptime, int unseen, ReportedResults reported, String words) throws Exception {
+        JobTracker tracker = new JobTracker();
+        tracker.replicas().useOwn(self.id(), "ws1", records);
+        var _ = tracker.look(view, new Moment(now.minus(Duration.ofMinutes(uptime)), 0));
+        TestReplicas.restore(
+                tracker,
+                new JobPart(new NodeId("gone"), "ws3", queuedJob(), now.minus(Duration.ofMinutes(unseen)), false));
+        var _ = tracker.look(view, new Moment(now, Duration.ofHours(1).toNanos()));
+        JobLookup template = lookup("anna");
+        try {
+            return new WaitAction(
+                            new JobLookup(tracker, view, template.caller(), now, template.slurm()),
+                            CommandArguments.parse(
+                                    JobSyntax.WAIT,
+                                    List.of(words.replace("BEGUN", ClientSteps.SINCE.name() + "=" + now.toEpochMilli())
+                                            .split(" ", -1))),
+                            new SweepResults(reported, Map::of),
+                            new ClientTerminal(OptionalInt.empty(), false, ZoneOffset.UTC.getRules()))
+                    .run()
+                    .output()
+                    .replace('\u001f', ' ');
+        } catch (CommandException e) {
+            return "code " + e.code();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        60 |    5 | mine                | result of ws3/8 is unknown.*code 125
+        60 |    5 | --json mine         | "state":"unknown".*"shortId":"ws3/8".*code 125
+        60 |    5 | BEGUN gone/8        | result of ws3/8 is unknown.*code 125
+        60 |    5 | BEGUN gone/9        | result of gone/9 is unknown.*code 125
+        60 |    5 | BEGUN ws1/1,gone/8  | code 3.*code 125
+        60 |    5 | name=other          | ^code 2$
+        60 | 1500 | mine                | ^code 2$
+        60 |    1 | BEGUN gone/8        | ^again .*gone/8
+        1  |   60 | BEGUN gone/8        | ^again .*gone/8
+        1  |   60 | mine                | ^again .*gone/8
+        """)
+    void waitCallsTheResultOnARemovedNodeUnknown(int uptime, int unseen, String words, String steps, @TempDir Path data)
+            throws Exception {
+        add(1, "anna", "", Duration.ofMinutes(5), 3);
+
+        assertThat(waitWithoutWs3(uptime, unseen, new ReportedResults(data), words))
+                .containsPattern("(?s)" + steps);
+    }
+
+    @Test
+    void searchReportsAnUnknownResultOnceAndAfterTheOtherJobs(@TempDir Path data) throws Exception {
+        ReportedResults reported = new ReportedResults(data);
+        reported.addAll("anna", now);
+        records.put(queuedJob());
+
+        assertThat(waitWithoutWs3(60, 5, reported, "mine")).contains("ws1/8,gone/8");
+        assertThat(waitWithoutWs3(60, 5, reported, "BEGUN gone/8")).contains("code 125");
+        reported.addAll("anna", now);
+
+        assertThat(waitWithoutWs3(60, 5, new ReportedResults(data), "mine"))
+                .contains("ws1/8")
+                .doesNotContain("gone");
     }
 
     @Test
