@@ -10,11 +10,47 @@ begin_lint() {
     begin error-prone check_error_prone
 }
 
-check_scripts() {
-    local scripts
-    mapfile -t scripts < <(cd "$ROOT" && grep -rlE '^#!/bin/(ba)?sh|^#!/usr/bin/env bash' corelink verify .ci docker corelink-*/src)
-    (cd "$ROOT" && shellcheck --external-sources --check-sourced "${scripts[@]}")
+# kind_of FILE: prints shell, perl, data or unknown. A script says what it is in its first line, and bin and lib only have scripts.
+kind_of() {
+    local line=''
+    IFS= read -rn 200 line <"$1" || true
+    if [[ $line =~ ^#!.*[/\ ](ba|da)?sh( |$) || $line == '# shellcheck shell='* ]]; then
+        echo shell
+    elif [[ $line == '#!'*perl* || $1 == */needrestart.conf ]]; then
+        echo perl
+    elif [[ $line == '#!'* || $1 == */src/main/image/* ]]; then
+        echo unknown
+    elif [[ $1 =~ \.(conf|css|js|json|md|options|pam|png|properties|service|svg|tsv|txt|xhtml|xml|yml)$ ]]; then
+        echo data
+    elif [[ $1 =~ /(Dockerfile|deb/control|jlink/options|held-programs)$ ]]; then
+        echo data
+    else
+        echo unknown
+    fi
 }
+
+# Checks every script, and fails for a shipped file that may be one. ShellDocumentsTest checks the completion, which Java generates.
+check_scripts() (
+    local file scripts=() sourced roots=() code=0
+    cd "$ROOT" || exit
+    while IFS= read -rd '' file; do
+        case $(kind_of "$file"):$file in
+            shell:*) scripts+=("$file") ;;
+            perl:*) perl -c "$file" || code=1 ;;
+            unknown:docker/* | unknown:*/src/main/*)
+                echo "$file is shipped, but no check knows its kind. Start a script with #! or '# shellcheck shell=bash', or add the kind to kind_of in lint.sh."
+                code=1
+                ;;
+        esac
+    done < <(find corelink verify .ci docker corelink-*/src -type f ! -name '*.java' -print0)
+    # A sourced file is checked as a part of the script that has its variables.
+    sourced=$(sed -n 's/^ *# shellcheck source=//p' "${scripts[@]}")
+    for file in "${scripts[@]}"; do
+        if [[ $(head -c 2 "$file") == '#!' ]] || ! grep -qxF "$file" <<<"$sourced"; then roots+=("$file"); fi
+    done
+    shellcheck --external-sources --check-sourced "${roots[@]}" || code=1
+    exit "$code"
+)
 
 # ESLint, on all JavaScript files except those in exempt.txt. That list only shrinks.
 check_javascript() {

@@ -9,6 +9,7 @@ import org.corelink.host.machine.RecordingRunner;
 import org.corelink.node.exec.ChildProcess;
 import org.corelink.node.exec.Command;
 import org.corelink.node.exec.ProgramResult;
+import org.corelink.testing.NeedsPrograms;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -56,6 +57,14 @@ class ShellDocumentsTest {
         ProgramResult result = ChildProcess.run(Command.of("bash", "-c", complete, script.toString(), line), _ -> {});
         assertThat(result.isSuccess()).as(result.failure()).isTrue();
         assertThat(result.text().replace('\n', ' ')).isEqualTo(expected == null ? "" : expected);
+    }
+
+    @Test
+    @NeedsPrograms("shellcheck")
+    void completionPassesShellCheck() throws Exception {
+        Path script = Files.writeString(folder.resolve("completion"), printed("completion"));
+        ProgramResult result = ChildProcess.run(Command.of("shellcheck", "--shell=bash", script.toString()), _ -> {});
+        assertThat(result.isSuccess()).as(result.text()).isTrue();
     }
 
     @Test
