@@ -122,6 +122,10 @@ final class GpuHost implements AutoCloseable {
                 StandardCopyOption.ATOMIC_MOVE);
     }
 
+    long serverPid() {
+        return console.pid();
+    }
+
     void killConsole() {
         console.destroyForcibly().onExit().join();
     }

@@ -111,6 +111,73 @@ class SweepCommandsIT extends SharedQueueHost {
                 .containsExactlyInAnyOrderElementsOf(printed);
     }
 
+    /** Starts a sweep, and sends it each signal once it's asleep and has taken the last one. A minus sign means its process group. */
+    private String interrupt(String setup, String arguments, String before, String signals) throws Exception {
+        return node.as("0", """
+            server=%d; rm -f ids errors; trap 'kill -CONT $server' EXIT
+            is_busy() { grep -qsP '^(State:\\tR|ShdPnd:\\t0*[1-9a-f])' /proc/$1/status; }
+            %s
+            set -m; corelink run -d %s 2>errors & set +m
+            %s
+            for signal in %s; do
+                while is_busy $!; do sleep 0.01; done
+                kill -${signal#-} -- ${signal%%%%[A-Z]*}$!
+            done
+            timeout 20 tail -s 0.05 --pid $! -f /dev/null || kill -KILL -- -$!
+            wait $!; code=$?
+            timeout 20 sh -c 'until grep -q Submitted errors; do sleep 0.01; done'; cat errors; exit $code
+            """.formatted(node.host.serverPid(), setup, arguments, before, signals));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ''               | -INT -TERM | 143 | are missing
+        ''               | HUP TERM   | 143 | are missing
+        ''               | KILL       | 137 | The outcome of the next [0-9]+ is unknown
+        --node localhost | HUP TERM   | 143 | The outcome of the next 1 is unknown
+        """)
+    void signalsEndASweepWhoseServerIsStopped(String options, String signals, int code, String summary)
+            throws Exception {
+        node.hold(BEN);
+
+        String output = interrupt(
+                "",
+                options + " --param n=1..1900 echo {n} >ids",
+                "until [ -s ids ]; do sleep 0.01; done; kill -STOP $server;"
+                        + " until grep -q ':69E0 [^ ]* 01 [0-9A-F]*:0*[1-9A-F]' /proc/net/tcp; do sleep 0.01; done",
+                signals);
+
+        List<String> printed = lines("0", "cat ids");
+        assertThat(output)
+                .contains("Submitted " + printed.size() + " of 1900 jobs")
+                .containsPattern(summary)
+                .endsWith("\n" + code);
+        assertThat(lines("0", "corelink jobs -q queued")).containsAll(printed);
+    }
+
+    @Test
+    void signalsEndASweepWhoseOutputNobodyReads() throws Exception {
+        node.hold(BEN);
+
+        String output = interrupt(
+                "exec 3<> <(:); head -c 65536 /dev/zero >&3",
+                "--param n=1..3 echo {n} >&3",
+                "until corelink jobs -q queued | grep -q /; do sleep 0.01; done",
+                "-INT -TERM");
+
+        assertThat(output).contains("IDs weren't printed", "Submitted 3 of 3").endsWith("\n143");
+    }
+
+    @Test
+    void queuedJobThatStaysIsItsOwnRerun() throws Exception {
+        node.hold(BEN);
+        String id = node.submit("0", "true");
+
+        assertThat(lines("0", "corelink rerun --json --node any " + id + " 2>/dev/null"))
+                .containsExactly("{\"shortId\":\"%1$s\",\"rerunOf\":\"%1$s\"}".formatted(id));
+        assertThat(node.field(id, "state")).isEqualTo("queued");
+    }
+
     @Test
     void firstGoesAheadOfItsOwnersJobs() throws Exception {
         String holder = node.hold(BEN);
