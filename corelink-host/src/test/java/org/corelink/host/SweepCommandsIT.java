@@ -115,7 +115,7 @@ class SweepCommandsIT extends SharedQueueHost {
     private String interrupt(String setup, String arguments, String before, String signals) throws Exception {
         return node.as("0", """
             server=%d; rm -f ids errors; trap 'kill -CONT $server' EXIT
-            is_busy() { grep -qsP '^(State:\\tR|ShdPnd:\\t0*[1-9a-f])' /proc/$1/status; }
+            is_busy() { grep -qsP '^(State:\\tR|ShdPnd:\\t.{12}(?!0000))' /proc/$1/status; }
             %s
             set -m; corelink run -d %s 2>errors & set +m
             %s
