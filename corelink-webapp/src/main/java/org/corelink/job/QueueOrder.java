@@ -39,7 +39,7 @@ public enum QueueOrder {
      * The order in which the jobs would start if none ended.
      *
      * @param jobs oldest first
-     * @param gpus how many GPUs a job would get. A job with 0 keeps its position, but doesn't use its user's turn
+     * @param gpus how many GPUs a job would get. A job with 0 keeps its position, but doesn't use its user's turn. Not asked if only one user waits
      * @param held the number of GPUs that each user has
      * @param served the users who have had jobs, the one with the latest start last
      */
@@ -63,6 +63,9 @@ public enum QueueOrder {
                 turns.put(name, turn);
             }
             turn.jobs.add(job);
+        }
+        if (turns.size() == 1) {
+            return jobs;
         }
         Queue<Turn<T>> next = new PriorityQueue<>(
                 Comparator.<Turn<T>>comparingInt(turn -> turn.held).thenComparingInt(turn -> turn.lastStart));
