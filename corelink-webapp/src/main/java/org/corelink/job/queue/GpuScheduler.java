@@ -182,9 +182,7 @@ final class GpuScheduler {
         Predicate<QueueJob> isWaiting =
                 job -> !given.containsKey(job) && isReady.test(job) && !job.request.isAfter(sample.reboot());
         Predicate<QueueJob> fitsFreeGpu =
-                oncePerKind(job -> !suitable(usable(left, job.request), job.request.choice()::accepts)
-                                .isEmpty()
-                        && couldStart.test(job));
+                oncePerKind(job -> !freeFor(job.request, left).isEmpty() && couldStart.test(job));
         List<QueueJob> line = turns.sort(collecting, queued.get(), each -> each.request, isWaiting.and(fitsFreeGpu));
         // The jobs that were offered a GPU together all get it, although the first start ends their user's turn.
         for (QueueJob job : shared.isEmpty() ? List.<QueueJob>of() : line) {
@@ -270,7 +268,7 @@ final class GpuScheduler {
     private Optional<List<Gpu>> take(
             QueueJob job, List<Gpu> left, boolean isAbsent, Function<QueueJob, Set<Integer>> attainable, Moment now) {
         GpuRequest request = job.request;
-        List<Gpu> suitable = suitable(usable(left, request), request.choice()::accepts);
+        List<Gpu> suitable = freeFor(request, left);
         if (suitable.isEmpty()) {
             return Optional.empty();
         }
@@ -350,12 +348,17 @@ final class GpuScheduler {
         if (kept.isEmpty()) {
             return 0;
         }
-        return withEnough(suitable(usable(unassigned, request), request.choice()::accepts), request)
+        return withEnough(freeFor(request, unassigned), request)
                 .flatMap(gpu -> gpu.parts().stream())
                 .map(kept::get)
                 .filter(Objects::nonNull)
                 .findFirst()
                 .orElse(0L);
+    }
+
+    /** Those of the GPUs that the request could get now. */
+    private List<Gpu> freeFor(GpuRequest request, List<Gpu> gpus) {
+        return suitable(usable(gpus, request), request.choice()::accepts);
     }
 
     /** A divided GPU is only given as a whole if none of the node's parts can match. */
