@@ -89,7 +89,7 @@ class GpuTimesTest {
                 new Plan(List.of(0), "ben", EVENING.plusSeconds(7_200), EVENING.plusSeconds(9_000), ""),
                 new Plan(List.of(0), "chen", EVENING, EVENING.plusSeconds(3_600), ""),
                 new Plan(List.of(1), "anna", EVENING.minusSeconds(3_600), EVENING, ""));
-        PlanReading reading = new PlanReading(plans, List.of(), null, null);
+        PlanReading reading = new PlanReading(plans, List.of());
         assertThat(text(Views.telling(FREE, FREE.state().host().with(PlanReading.SECTION, reading))))
                 .isEqualTo("reserved for chen from 2026-12-21T18:00Z");
     }

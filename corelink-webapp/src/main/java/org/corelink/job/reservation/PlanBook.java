@@ -9,15 +9,21 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.node.reservation.Plan;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
 import org.corelink.shared.files.StateFile;
 
-/** The reservations of this node that begin later. Any thread. */
+/**
+ * The reservations of this node that begin later. Any thread.
+ *
+ * <p>Earlier releases drop a line with more fields, so a second file repeats the lines of the firm ones. A line that is only there means nothing.
+ */
 final class PlanBook {
     static final String FILE = "planned-reservations";
+    private static final String FIRM_FILE = "firm-reservations";
 
     /** All of them fit into a heartbeat. */
     static final int MOST = 6;
@@ -27,25 +33,34 @@ final class PlanBook {
     /** Stores the lines of all plans, and returns whether it could. */
     private final Predicate<String> file;
 
-    // Guarded by this.
-    private List<Plan> plans;
+    private final Predicate<String> firmFile;
+
+    /** Changed under this lock, but read without it: {@link #look} waits for the queue's thread, which reads them. */
+    private volatile List<Plan> plans;
 
     PlanBook(Path data) {
         StateFile stored =
                 new StateFile(data.resolve(FILE), MAX_BYTES, "future reservations will be lost when CoreLink restarts");
         file = stored::write;
+        StateFile storedFirm = new StateFile(
+                data.resolve(FIRM_FILE), MAX_BYTES, "firm reservations become ordinary ones when CoreLink restarts");
+        firmFile = storedFirm::write;
+        List<String> firm = storedFirm.read().lines().toList();
         List<String> lines = stored.read().lines().toList();
-        plans = lines.stream().flatMap(line -> Plan.read(line).stream()).toList();
+        plans = lines.stream()
+                .flatMap(line -> Plan.read(line).map(plan -> plan.withFirm(firm.contains(line))).stream())
+                .toList();
         stored.reportDamage(lines.size() - plans.size());
     }
 
     /** The plans of a simulated node, which are not stored. */
     PlanBook(List<Plan> first) {
         file = _ -> true;
+        firmFile = _ -> true;
         plans = first;
     }
 
-    synchronized List<Plan> plans() {
+    List<Plan> plans() {
         return plans;
     }
 
@@ -56,7 +71,7 @@ final class PlanBook {
     }
 
     /**
-     * Plans a reservation.
+     * Plans a reservation. One with the same user, GPUs and start is replaced, and stays firm if it was.
      *
      * @param current reservations that hold now. Those of jobs are no obstacle
      */
@@ -80,7 +95,8 @@ final class PlanBook {
                 .findFirst();
         former.ifPresent(next::remove);
         String purpose = plan.purpose().isEmpty() ? former.map(Plan::purpose).orElse("") : plan.purpose();
-        next.add(new Plan(plan.gpus(), plan.user(), plan.start(), plan.end(), purpose));
+        boolean isFirm = plan.isFirm() || former.filter(Plan::isFirm).isPresent();
+        next.add(new Plan(plan.gpus(), plan.user(), plan.start(), plan.end(), purpose, isFirm));
         return next.size() > MOST ? ReservationAnswer.TOO_MANY : store(next);
     }
 
@@ -117,11 +133,20 @@ final class PlanBook {
         return isChanged;
     }
 
+    /** After a crash between the writes, the old or the new plans are there, and each has its firmness. */
     private ReservationAnswer store(List<Plan> next) {
-        if (!file.test(next.stream().map(plan -> plan.line() + "\n").collect(Collectors.joining()))) {
+        List<Plan> firm = Stream.concat(plans.stream(), next.stream())
+                .filter(Plan::isFirm)
+                .distinct()
+                .toList();
+        if (!firmFile.test(lines(firm)) || !file.test(lines(next))) {
             return ReservationAnswer.FAILED;
         }
         plans = List.copyOf(next);
         return ReservationAnswer.DONE;
+    }
+
+    private static String lines(List<Plan> plans) {
+        return plans.stream().map(plan -> plan.line() + "\n").collect(Collectors.joining());
     }
 }

@@ -52,6 +52,7 @@ public final class ReservationExchange {
     private int number = ThreadLocalRandom.current().nextInt(Integer.MAX_VALUE / 2);
     private @Nullable Question question;
     private @Nullable Instant start;
+    private boolean isFirm;
     private @Nullable ReservationAnswer answer;
     private final Deque<Sent> replies = new ArrayDeque<>();
     private final Set<Asked> inWork = new HashSet<>();
@@ -93,6 +94,7 @@ public final class ReservationExchange {
         number++;
         question = new Question(node, number, booking.request());
         start = booking.start();
+        isFirm = booking.isFirm();
         answer = null;
     }
 
@@ -124,9 +126,9 @@ public final class ReservationExchange {
 
     /** What this node publishes about reservations that begin later. */
     synchronized PlanReading plans(List<Plan> plans, List<String> waiting) {
-        return start == null
-                ? new PlanReading(plans, waiting, null, null)
-                : new PlanReading(plans, waiting, question, start);
+        return start == null || question == null
+                ? new PlanReading(plans, waiting)
+                : new PlanReading(plans, waiting, question, start, isFirm, true);
     }
 
     /** Another node has published this. Any thread; returns at once. */
@@ -143,7 +145,8 @@ public final class ReservationExchange {
         if (theirs != null && theirs.node().equals(self)) {
             Asked asked = new Asked(from, theirs.number());
             if (!isAnswered(asked) && inWork.add(asked)) {
-                DECISIONS.execute(() -> reply(asked, new Booking(theirs.request(), plans.start())));
+                DECISIONS.execute(
+                        () -> reply(asked, new Booking(theirs.request(), plans.start()).withFirm(plans.asksFirm())));
             }
         }
     }

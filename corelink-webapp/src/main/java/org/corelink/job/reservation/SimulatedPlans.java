@@ -67,7 +67,7 @@ public final class SimulatedPlans {
             if (start != null) {
                 return request.isEnd()
                         ? plans.cancel(request, start, false)
-                        : plans.add(Plan.of(request, start), ALL_GPUS, nodes.reservations(node));
+                        : plans.add(booking.plan(), ALL_GPUS, nodes.reservations(node));
             }
             return !request.isEnd() && plans.excludes(request, Instant.now())
                     ? ReservationAnswer.TAKEN
@@ -82,7 +82,6 @@ public final class SimulatedPlans {
         List<String> waiting = SimulatedNodes.queuedUsers(state);
         return plans.plans().isEmpty() && waiting.isEmpty()
                 ? state
-                : state.withHost(
-                        state.host().with(PlanReading.SECTION, new PlanReading(plans.plans(), waiting, null, null)));
+                : state.withHost(state.host().with(PlanReading.SECTION, new PlanReading(plans.plans(), waiting)));
     }
 }

@@ -16,12 +16,25 @@ import org.corelink.shared.PrintableText;
  *
  * @param start in whole seconds
  * @param end in whole seconds
+ * @param isFirm whether other users' jobs wait if they would run into it. It isn't part of the {@link #line}, which earlier releases read
  */
-public record Plan(List<Integer> gpus, String user, Instant start, Instant end, String purpose) {
+public record Plan(List<Integer> gpus, String user, Instant start, Instant end, String purpose, boolean isFirm) {
     private static final Pattern LINE =
             Pattern.compile("([0-9]{1,3}(?:,[0-9]{1,3}){0,15}+)\t([0-9]{1,12})\t([0-9]{1,12})\t([^\t]+)\t([^\t]*)");
 
     private static final int MAX_USER = 32;
+
+    public Plan(List<Integer> gpus, String user, Instant start, Instant end, String purpose) {
+        this(gpus, user, start, end, purpose, false);
+    }
+
+    public static List<Plan> firm(List<Plan> plans) {
+        return plans.stream().filter(Plan::isFirm).toList();
+    }
+
+    public Plan withFirm(boolean firm) {
+        return new Plan(gpus, user, start, end, purpose, firm);
+    }
 
     public static Plan of(ReservationRequest request, Instant start) {
         Instant begin = Instant.ofEpochSecond(start.getEpochSecond());
@@ -53,6 +66,11 @@ public record Plan(List<Integer> gpus, String user, Instant start, Instant end, 
     public String line() {
         return gpus.stream().map(String::valueOf).collect(Collectors.joining(",")) + "\t" + start.getEpochSecond()
                 + "\t" + end.getEpochSecond() + "\t" + user + "\t" + purpose;
+    }
+
+    /** What lists add to a firm one. */
+    public String firmSuffix() {
+        return isFirm ? " (firm)" : "";
     }
 
     /** Whether somebody else has one of these GPUs reserved in this time. */

@@ -67,8 +67,7 @@ class NodeBookingsTest {
 
     @Test
     void earlierReleasesSendOnlyUsers() {
-        HostReading host =
-                HostReading.UNKNOWN.with(PlanReading.SECTION, new PlanReading(List.of(), List.of("anna"), null, null));
+        HostReading host = HostReading.UNKNOWN.with(PlanReading.SECTION, new PlanReading(List.of(), List.of("anna")));
         assertThat(queue(host, 2)).containsExactly(new Queued(1, 2, "anna", "", null, null));
     }
 }

@@ -2,6 +2,9 @@ package org.corelink.job.reservation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,10 +102,42 @@ class PlanBookTest {
             assertThat(book.add(Plan.of(request, NIGHT), List.of(0, 1, 2, 3, 4, 5), List.of()))
                     .isEqualTo(ReservationAnswer.DONE);
         }
-        PlanReading reading = new PlanReading(book.plans(), List.of("anna", "ben"), null, null);
+        PlanReading reading = new PlanReading(book.plans(), List.of("anna", "ben"));
         byte[] bytes = PlanReading.SECTION.writer().apply(reading);
         assertThat(bytes).hasSizeLessThan(1_024);
         assertThat(PlanReading.SECTION.reader().apply(bytes)).isEqualTo(reading);
+    }
+
+    @Test
+    void firmPlanStaysFirmOverAChangeAndARestartButNotARelease() throws IOException {
+        PlanBook book = new PlanBook(data);
+        book.add(plan("anna", NIGHT, 12, 0).withFirm(true), PRESENT, List.of());
+        book.add(plan("anna", NIGHT, 14, 0), PRESENT, List.of());
+        book.add(plan("anna", NIGHT, 14, 1), PRESENT, List.of());
+        assertThat(new PlanBook(data).plans())
+                .containsExactly(plan("anna", NIGHT, 14, 0).withFirm(true), plan("anna", NIGHT, 14, 1));
+        assertThat(Files.readAllLines(data.resolve(PlanBook.FILE)))
+                .as("for earlier releases")
+                .first()
+                .isEqualTo("0\t1797969600\t1798020000\tanna\tnight run");
+
+        book.cancel(TypedRequest.toEnd("anna", "0"), NIGHT, false);
+        book.add(plan("anna", NIGHT, 14, 0), PRESENT, List.of());
+        assertThat(new PlanBook(data).plans()).noneMatch(Plan::isFirm);
+    }
+
+    @Test
+    void onlyANewNodeSaysThatItSupportsFirmPlans() {
+        Plan plan = plan("anna", NIGHT, 12, 0);
+        PlanReading reading =
+                new PlanReading(List.of(plan, plan("ben", NIGHT, 1, 1).withFirm(true)), List.of());
+        assertThat(PlanReading.SECTION
+                        .reader()
+                        .apply(PlanReading.SECTION.writer().apply(reading)))
+                .isEqualTo(reading);
+        PlanReading old = PlanReading.SECTION.reader().apply(plan.line().getBytes(StandardCharsets.UTF_8));
+        assertThat(old.plans()).containsExactly(plan);
+        assertThat(old.supportsFirm()).isFalse();
     }
 
     @Test

@@ -78,7 +78,7 @@ class ReservationExchangeTest {
             node[0].onReading(
                     self, ReservationReading.NONE, PlanReading.SECTION.reader().apply(sent));
         });
-        Booking booking = new Booking(REQUEST.request(), start);
+        Booking booking = new Booking(REQUEST.request(), start, true);
         assertThat(node[1].ask(ASKED, booking)).contains(ReservationAnswer.DONE);
         assertThat(asked).containsExactly(booking);
     }

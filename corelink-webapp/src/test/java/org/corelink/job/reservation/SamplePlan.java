@@ -18,6 +18,6 @@ public final class SamplePlan {
     private SamplePlan() {}
 
     public static HostReading addTo(HostReading host) {
-        return host.with(PlanReading.SECTION, new PlanReading(List.of(NIGHT), List.of(), null, null));
+        return host.with(PlanReading.SECTION, new PlanReading(List.of(NIGHT), List.of()));
     }
 }
