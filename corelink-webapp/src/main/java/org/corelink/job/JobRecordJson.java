@@ -107,6 +107,7 @@ public final class JobRecordJson {
         if (waiting != null) {
             json.text("waiting", EnumWords.of(waiting.kind()))
                     .text("waitingFor", waiting.user())
+                    .number("waitingFrom", millis(waiting.from()))
                     .number("waitingUntil", millis(waiting.until()))
                     .number("keptFor", waiting.keptFor() == 0 ? null : (Long) waiting.keptFor());
         }
@@ -151,6 +152,7 @@ public final class JobRecordJson {
                                 .map(_ -> new WaitReason(
                                         json.constant("waiting", WaitReason.Kind.OTHER),
                                         json.text("waitingFor").orElse(""),
+                                        time(json, "waitingFrom"),
                                         time(json, "waitingUntil"),
                                         json.number("keptFor").orElse(0L)))
                                 .orElse(null),

@@ -1,6 +1,9 @@
 package org.corelink.job;
 
 import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+import org.corelink.node.reservation.Plan;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
 
@@ -8,10 +11,16 @@ import org.jspecify.annotations.Nullable;
  * Why a job is queued, according to its node's queue. Other nodes get it too, so it has no paths.
  *
  * @param user whose reservation it waits for; empty for other kinds
+ * @param from the start of that reservation if it's a firm one that the job would run into; null otherwise
  * @param until the end of that reservation; null for other kinds
  * @param keptFor the number of the job for which the GPUs are kept that this one could start on; 0 for none
  */
-public record WaitReason(Kind kind, String user, @Nullable Instant until, long keptFor) {
+public record WaitReason(
+        Kind kind,
+        String user,
+        @Nullable Instant from,
+        @Nullable Instant until,
+        long keptFor) {
     /** The names are part of the API and of the records that nodes exchange. */
     public enum Kind {
         JOBS("Waiting for other jobs to finish."),
@@ -39,11 +48,23 @@ public record WaitReason(Kind kind, String user, @Nullable Instant until, long k
     }
 
     public static WaitReason of(Kind kind) {
-        return new WaitReason(kind, "", null, 0);
+        return new WaitReason(kind, "", null, null, 0);
+    }
+
+    public static WaitReason of(Plan firm) {
+        return new WaitReason(Kind.RESERVATION, firm.user(), firm.start(), firm.end(), 0);
+    }
+
+    public boolean isFirmReservation() {
+        return from != null;
+    }
+
+    public WaitReason withUser(String name) {
+        return new WaitReason(kind, name, from, until, keptFor);
     }
 
     public WaitReason withKeptFor(long number) {
-        return new WaitReason(kind, user, until, number);
+        return new WaitReason(kind, user, from, until, number);
     }
 
     public static String describeKept(String shortId) {
@@ -61,6 +82,25 @@ public record WaitReason(Kind kind, String user, @Nullable Instant until, long k
 
     /** Only for those who may see other users. */
     public String describe() {
-        return kind.text.formatted(user);
+        return isFirmReservation()
+                ? "Waiting because it would run into " + user + "'s firm reservation."
+                : kind.text.formatted(user);
+    }
+
+    /** When the reservation is; empty for other kinds. */
+    public String describePeriod(Function<Instant, String> clock) {
+        if (until == null) {
+            return "";
+        }
+        return "Its GPUs are reserved" + (from == null ? "" : " from " + clock.apply(from)) + " until "
+                + clock.apply(until) + ".";
+    }
+
+    /** How these jobs can start before a firm reservation, after a space; empty if they can't. */
+    public String advice(String ids, Instant now) {
+        return Optional.ofNullable(from)
+                .flatMap(start -> RunPeriod.fittingLimit(now, start))
+                .map(limit -> " To fit before it: corelink edit " + ids + " --time " + limit)
+                .orElse("");
     }
 }

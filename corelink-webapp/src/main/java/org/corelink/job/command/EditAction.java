@@ -84,7 +84,12 @@ public record EditAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         require(!record.isOver(), id + " is over. To submit it again: corelink rerun " + id);
         Optional<ClientSteps.NewLimit> limit =
                 record.isQueued() ? Optional.empty() : Optional.of(newLimit(id, record, change));
+        Optional<String> warning = record.isQueued()
+                ? Optional.empty()
+                : new LimitCheck(id, record, change.timeLimit(), jobs.now())
+                        .against(jobs.self().state());
         steps.edit(job.number(), id, change.first(), change.timeText(), limit, report(id, change));
+        warning.ifPresent(steps::warn);
     }
 
     private ClientSteps.NewLimit newLimit(String id, JobRecord record, JobChange change) throws CommandException {

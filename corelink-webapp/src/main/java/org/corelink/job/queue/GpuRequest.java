@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Objects;
 import org.corelink.job.JobOptions;
 import org.corelink.job.OwnOrder;
+import org.corelink.job.RunPeriod;
 import org.corelink.job.local.RunRequest;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.linux.RunningProcess;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param since when the command began to wait, after the start of the host
  * @param wrapper the process that waits for a detached job of 0.03.0; null for any other
  * @param first see {@link JobOptions#first}
+ * @param timeLimit null for none
  */
 public record GpuRequest(
         QueueClient client,
@@ -34,7 +37,8 @@ public record GpuRequest(
         @Nullable PeriodEnd end,
         Duration since,
         @Nullable RunningProcess wrapper,
-        long first) {
+        long first,
+        @Nullable Duration timeLimit) {
     public GpuRequest(
             QueueClient client,
             String user,
@@ -44,14 +48,28 @@ public record GpuRequest(
             @Nullable PeriodEnd end,
             Duration since,
             @Nullable RunningProcess wrapper) {
-        this(client, user, program, count, choice, end, since, wrapper, 0);
+        this(client, user, program, count, choice, end, since, wrapper, 0, null);
     }
 
     /** The same request for a job with these options. */
     GpuRequest with(JobOptions options) {
-        return options.first() == first
+        return options.first() == first && Objects.equals(options.timeLimit(), timeLimit)
                 ? this
-                : new GpuRequest(client, user, program, count, choice, end, since, wrapper, options.first());
+                : new GpuRequest(
+                        client,
+                        user,
+                        program,
+                        count,
+                        choice,
+                        end,
+                        since,
+                        wrapper,
+                        options.first(),
+                        options.timeLimit());
+    }
+
+    RunPeriod periodFrom(Instant start) {
+        return RunPeriod.of(user, start, timeLimit);
     }
 
     OwnOrder.Place<Duration> place() {
@@ -68,7 +86,7 @@ public record GpuRequest(
     GpuRequest behind(GpuRequest other) {
         return since.compareTo(other.since) >= 0
                 ? this
-                : new GpuRequest(client, user, program, count, choice, end, other.since, wrapper, first);
+                : new GpuRequest(client, user, program, count, choice, end, other.since, wrapper, first, timeLimit);
     }
 
     /** The lease of these GPUs from now on. */

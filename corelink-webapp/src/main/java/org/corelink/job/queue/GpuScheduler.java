@@ -1,6 +1,7 @@
 package org.corelink.job.queue;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.CudaObstacle;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.host.GpuVendor;
+import org.corelink.node.reservation.Plan;
 import org.corelink.node.reservation.Reservation;
 
 /** Decides which queued jobs get which GPUs, and why the others wait. It changes no job. */
@@ -53,6 +55,9 @@ final class GpuScheduler {
     private QueueEvent.Sample sample = QueueEvent.Sample.NONE;
     /** Whole GPUs and MIG instances. */
     private List<Gpu> parts = List.of();
+
+    /** That of the last assignment. Reasons for waiting are judged by it too, so that they agree with it. */
+    private Instant time = Instant.EPOCH;
 
     GpuScheduler(QueueOrder order) {
         this.order = order;
@@ -156,6 +161,8 @@ final class GpuScheduler {
      *   <li>or keeps the free ones from later jobs, if it has waited for ten minutes and could start once other jobs end.
      * </ol>
      *
+     * <p>A job can't get, join or keep a GPU on which it would run into another user's firm reservation.
+     *
      * @param isReady any other job keeps its position, but blocks nobody
      * @param isAbsent whether its command has yet to reconnect, and to say which GPUs it can use
      */
@@ -165,6 +172,7 @@ final class GpuScheduler {
             Predicate<QueueJob> isReady,
             Predicate<QueueJob> isAbsent,
             Moment now) {
+        time = now.time();
         List<Lease> held = holders.stream().map(QueueJob::lease).toList();
         Map<RequestKind, Set<Integer>> attainableByKind = new HashMap<>();
         Function<QueueJob, Set<Integer>> attainable =
@@ -236,6 +244,7 @@ final class GpuScheduler {
     /** Whether only its present jobs keep the request from using a GPU. */
     private boolean isUsableWhenReturned(Gpu gpu, GpuRequest request) {
         return !isReservedForOthers(gpu, request)
+                && blocker(gpu, request).isEmpty()
                 && availability(gpu, request)
                         .without(
                                 Reason.PROCESS,
@@ -252,14 +261,28 @@ final class GpuScheduler {
                 .anyMatch(each -> each.job() || !each.user().equals(request.user()));
     }
 
-    /** Equal for requests that can use the same GPUs, of which a sweep has thousands. */
-    record RequestKind(String user, int count, Object choice) {}
-
-    static RequestKind kind(GpuRequest request) {
-        return new RequestKind(request.user(), request.count(), request.choice().key());
+    private Optional<Plan> blocker(Gpu gpu, GpuRequest request) {
+        return request.periodFrom(time).blocker(sample.plans(), gpu.index());
     }
 
-    private static Predicate<QueueJob> oncePerKind(Predicate<QueueJob> test) {
+    /**
+     * Equal for requests that can use the same GPUs, of which a sweep has thousands.
+     *
+     * @param blockers how many firm reservations it would run into. A longer limit only adds to those, so the number identifies them
+     */
+    record RequestKind(String user, int count, Object choice, int blockers) {}
+
+    RequestKind kind(GpuRequest request) {
+        int blockers = 0;
+        for (Plan plan : sample.plans()) {
+            if (plan.isFirm() && request.periodFrom(time).runsInto(plan)) {
+                blockers++;
+            }
+        }
+        return new RequestKind(request.user(), request.count(), request.choice().key(), blockers);
+    }
+
+    private Predicate<QueueJob> oncePerKind(Predicate<QueueJob> test) {
         Map<RequestKind, Boolean> results = new HashMap<>();
         return job -> results.computeIfAbsent(kind(job.request), _ -> test.test(job));
     }
@@ -278,7 +301,12 @@ final class GpuScheduler {
         }
         // The user's reserved GPUs come first, so that the others stay free.
         Optional<List<Gpu>> chosen = new GpuSelection(
-                        sample.gpus(), gpu -> !sample.reserved().on(gpu.index()).isEmpty(), request.choice()::severity)
+                        sample.gpus(),
+                        gpu -> !sample.reserved().on(gpu.index()).isEmpty(),
+                        gpu -> request.periodFrom(time)
+                                .firstConflict(sample.plans(), List.of(gpu.index()))
+                                .isPresent(),
+                        request.choice()::severity)
                 .pick(suitable, request.count());
         if (chosen.isPresent()) {
             chosen.get().forEach(gpu -> left.removeAll(gpu.parts()));
@@ -315,7 +343,9 @@ final class GpuScheduler {
         boolean isOutOfService = isBroken(gpu, availability)
                 || availability.has(Reason.MAINTENANCE)
                 || request.choice().isPaused(gpu);
-        if (isOutOfService || reservationsOfOthers(gpu, request).findAny().isPresent()) {
+        boolean isReserved = reservationsOfOthers(gpu, request).findAny().isPresent()
+                || blocker(gpu, request).isPresent();
+        if (isOutOfService || isReserved) {
             return false;
         }
         // A job's load can look like a desktop's, and its heat can fail a search, also just after its exit.
@@ -373,11 +403,15 @@ final class GpuScheduler {
         return gpus.stream().filter(gpu -> isUsable(gpu, request)).toList();
     }
 
+    private boolean isUsable(Gpu gpu, GpuRequest request) {
+        return isFree(gpu, request) && blocker(gpu, request).isEmpty();
+    }
+
     /**
      * Whether the GPU is free for this request. That differs from "free" in two ways: a user may take their own reserved GPUs, and nobody
      * waits for a quiet minute if the last use was the user's own or that of a job that has returned the GPU.
      */
-    private boolean isUsable(Gpu gpu, GpuRequest request) {
+    private boolean isFree(Gpu gpu, GpuRequest request) {
         List<Reservation> reserved = sample.reserved().on(gpu.index());
         if (isReservedForOthers(gpu, request)) {
             return false;
@@ -412,6 +446,10 @@ final class GpuScheduler {
         if (spare < 0) {
             return WaitReason.of(WaitReason.Kind.UNAVAILABLE);
         }
+        Optional<Plan> firm = firmObstacle(request, unassigned, working);
+        if (firm.isPresent()) {
+            return WaitReason.of(firm.get());
+        }
         List<Gpu> free = usable(unassigned, request);
         boolean isPicky = free.size() >= request.count() && !free.stream().allMatch(choice::accepts);
         return working.stream()
@@ -419,7 +457,40 @@ final class GpuScheduler {
                 .sorted(Comparator.comparing(Reservation::end, Comparator.nullsFirst(Comparator.reverseOrder())))
                 .skip(spare)
                 .findFirst()
-                .map(each -> new WaitReason(WaitReason.Kind.RESERVATION, each.user(), each.end(), 0))
+                .map(each -> new WaitReason(WaitReason.Kind.RESERVATION, each.user(), null, each.end(), 0))
                 .orElse(WaitReason.of(isPicky ? WaitReason.Kind.SEARCH : WaitReason.Kind.JOBS));
+    }
+
+    /** The firm reservation that keeps the request off GPUs that are free now, or else off those that it could get once other jobs end. */
+    private Optional<Plan> firmObstacle(GpuRequest request, List<Gpu> unassigned, List<Gpu> working) {
+        if (kind(request).blockers() == 0) {
+            return Optional.empty();
+        }
+        List<Gpu> unreserved = working.stream()
+                .filter(gpu -> reservationsOfOthers(gpu, request).findAny().isEmpty())
+                .toList();
+        List<Gpu> free =
+                suitable(unassigned.stream().filter(gpu -> isFree(gpu, request)).toList(), request.choice()::accepts);
+        return deadline(request, free).or(() -> deadline(request, unreserved));
+    }
+
+    /** The reservation before which the request must end to get enough of these GPUs. Empty if it fits, or if there are too few anyway. */
+    private Optional<Plan> deadline(GpuRequest request, List<Gpu> gpus) {
+        List<Plan> deadlines = new ArrayList<>();
+        for (List<Gpu> group : GpuVendor.together(gpus)) {
+            int spare = group.size() - request.count();
+            if (spare >= 0) {
+                Optional<Plan> deadline = group.stream()
+                        .flatMap(gpu -> blocker(gpu, request).stream())
+                        .sorted(Comparator.comparing(Plan::start))
+                        .skip(spare)
+                        .findFirst();
+                if (deadline.isEmpty()) {
+                    return Optional.empty();
+                }
+                deadlines.add(deadline.get());
+            }
+        }
+        return deadlines.stream().max(Comparator.comparing(Plan::start));
     }
 }

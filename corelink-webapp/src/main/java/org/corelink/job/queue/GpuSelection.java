@@ -19,14 +19,20 @@ import org.corelink.node.gpu.host.GpuVendor;
  *
  * @param all the GPUs of the node
  * @param isPreferred GPUs to take first, such as those that the user has reserved
+ * @param isAvoided GPUs to take last, such as those that somebody else will need
  * @param severity how much a GPU needs attention
  */
-public record GpuSelection(List<Gpu> all, Predicate<Gpu> isPreferred, ToIntFunction<Gpu> severity) {
+public record GpuSelection(
+        List<Gpu> all, Predicate<Gpu> isPreferred, Predicate<Gpu> isAvoided, ToIntFunction<Gpu> severity) {
     /** Every subset of this many GPUs is compared. */
     private static final int MAX_COMPARED = 16;
 
     /** A card up to this size, with at most half the memory of the node's largest GPU, is meant for the display. */
     private static final int SMALL_MIB = 12 * 1_024;
+
+    public GpuSelection(List<Gpu> all, Predicate<Gpu> isPreferred, ToIntFunction<Gpu> severity) {
+        this(all, isPreferred, _ -> false, severity);
+    }
 
     /** A set, and its costs with the most important one first. */
     private record Candidate(List<Gpu> gpus, List<Integer> costs) {
@@ -49,6 +55,7 @@ public record GpuSelection(List<Gpu> all, Predicate<Gpu> isPreferred, ToIntFunct
         List<Gpu> sorted = group.stream()
                 .sorted(Comparator.comparing(isPreferred.negate()::test)
                         .thenComparing(this::isSmall)
+                        .thenComparing(isAvoided::test)
                         .thenComparingInt(severity))
                 .toList();
         // MIG instances have no links, and a process can use only one of them.
@@ -84,12 +91,13 @@ public record GpuSelection(List<Gpu> all, Predicate<Gpu> isPreferred, ToIntFunct
         /** Looked up once, because there can be thousands of sets. */
         private final List<Traits> traits;
 
-        private record Traits(boolean isPreferred, boolean isSmall, int severity) {}
+        private record Traits(boolean isPreferred, boolean isSmall, boolean isAvoided, int severity) {}
 
         Comparison(List<Gpu> gpus) {
             this.gpus = gpus;
             traits = gpus.stream()
-                    .map(gpu -> new Traits(isPreferred.test(gpu), isSmall(gpu), severity.applyAsInt(gpu)))
+                    .map(gpu -> new Traits(
+                            isPreferred.test(gpu), isSmall(gpu), isAvoided.test(gpu), severity.applyAsInt(gpu)))
                     .toList();
         }
 
@@ -116,6 +124,7 @@ public record GpuSelection(List<Gpu> all, Predicate<Gpu> isPreferred, ToIntFunct
                                     .filter(each -> !each.isPreferred())
                                     .count(),
                             (int) own.stream().filter(Traits::isSmall).count(),
+                            (int) own.stream().filter(Traits::isAvoided).count(),
                             (int) chosen.stream().map(Gpu::model).distinct().count(),
                             own.stream().mapToInt(Traits::severity).sum(),
                             // The slowest path limits the job.

@@ -12,6 +12,7 @@ import org.corelink.job.local.StoredRequest;
 import org.corelink.job.queue.QueueClient.Presence;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.reservation.Plan;
 import org.corelink.node.reservation.Reservations;
 import org.jspecify.annotations.Nullable;
 
@@ -104,6 +105,7 @@ public sealed interface QueueEvent {
      *
      * @param read the uptime at which the GPUs were read
      * @param reserved by users and other schedulers
+     * @param plans the reservations that start later
      * @param reboot the uptime since which a reboot has been waiting, which has a place in the queue; null for none
      * @param isOpen whether GPUs may be given out
      */
@@ -111,9 +113,12 @@ public sealed interface QueueEvent {
             List<Gpu> gpus,
             Duration read,
             Reservations reserved,
+            List<Plan> plans,
             @Nullable Duration reboot,
-            boolean isOpen) implements QueueEvent {
-        static final Sample NONE = new Sample(List.of(), Duration.ZERO, new Reservations(List.of()), null, false);
+            boolean isOpen)
+            implements QueueEvent {
+        static final Sample NONE =
+                new Sample(List.of(), Duration.ZERO, new Reservations(List.of()), List.of(), null, false);
     }
 
     /** About once a second while there are jobs. */

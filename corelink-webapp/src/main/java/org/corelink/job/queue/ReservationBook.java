@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.owner.UserName;
+import org.corelink.node.reservation.Plan;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
 import org.corelink.node.reservation.ReservationRequest;
@@ -42,6 +43,7 @@ public final class ReservationBook {
     private final Supplier<List<Reservation>> jobs;
     private volatile List<Reservation> current = List.of();
     private volatile Supplier<List<Lease>> leases = List::of;
+    private volatile Supplier<List<Plan>> plans = List::of;
     private volatile List<Gpu> gpus = List.of();
     /** When these were read, after the start of the host. */
     private volatile Duration read = Duration.ZERO;
@@ -97,6 +99,21 @@ public final class ReservationBook {
         awaitQueue = barrier;
     }
 
+    /** {@code future} has the reservations that start later, and must not block. */
+    public void usePlans(Supplier<List<Plan>> future) {
+        plans = future;
+    }
+
+    public List<Plan> plans() {
+        return plans.get();
+    }
+
+    /** Returns once the queue goes by the new plans, and the jobs that it has started before are listed. */
+    public synchronized void onPlansChanged() {
+        awaitQueue.run();
+        look();
+    }
+
     /**
      * The newest reading of the GPUs. One thread; doesn't block.
      *
@@ -113,7 +130,9 @@ public final class ReservationBook {
     public QueueEvent.Sample sample(Instant now, boolean isOpen) {
         // The GPUs must be at least as new as this.
         Duration time = read;
-        return new QueueEvent.Sample(gpus, time, withJobs(binding.at(now).all(), jobs.get()), restart, isOpen);
+        // A plan only goes once its reservation is there, so this order misses neither.
+        List<Plan> future = plans.get();
+        return new QueueEvent.Sample(gpus, time, withJobs(binding.at(now).all(), jobs.get()), future, restart, isOpen);
     }
 
     /** Since when this node waits for a restart, after the start of the host; null if it does not. */

@@ -47,7 +47,7 @@ final class WaitReasons {
             return Shown.of(Kind.REBOOT, "");
         }
         WaitReason reason = known.computeIfAbsent(
-                GpuScheduler.kind(request),
+                scheduler.kind(request),
                 _ -> scheduler.explain(request, unassigned).withKeptFor(scheduler.keptFor(request, unassigned)));
         // A command that has yet to reconnect can keep enough GPUs for itself.
         return new Shown(reason.keptFor() == job.number ? reason.withKeptFor(0) : reason, "");

@@ -76,6 +76,11 @@ record Admission(RunMessages messages, Accounts accounts) {
         return messages.details(question, search, mayView(job));
     }
 
+    /** Without future reservations, there is nobody to name, and the user's roles aren't looked up. */
+    boolean showsReservers(RunRequest job) throws InterruptedException {
+        return !messages.book().plans().isEmpty() && mayView(job);
+    }
+
     boolean mayView(RunRequest job) throws InterruptedException {
         return job.process().uid() == 0 || accounts.rolesOf(job.user()).contains(Role.VIEWER);
     }

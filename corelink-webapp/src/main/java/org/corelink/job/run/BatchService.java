@@ -116,6 +116,12 @@ record BatchService(SubmitService submissions, QueueServer queue, Admission admi
         places.forEach(place -> replies.put(place, answers.next()));
         report(replies, connection);
         submissions.sendNotes(first, choice, outdated.get(), true, connection);
+        if (!places.isEmpty()) {
+            long last = Objects.requireNonNull(replies.get(places.getLast()))
+                    .numbers()
+                    .getFirst();
+            submissions.sendReservationNote(first, last, true, connection);
+        }
         connection.send(SubmitService.acceptance(choice.runner().client.process() == null) + "all");
     }
 

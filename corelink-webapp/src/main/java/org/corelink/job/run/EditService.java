@@ -1,8 +1,10 @@
 package org.corelink.job.run;
 
 import java.io.IOException;
+import java.time.Instant;
 import org.corelink.job.JobChange;
 import org.corelink.job.JobRecord;
+import org.corelink.job.WaitReason;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.job.queue.QueueEffect.Outcome;
 import org.corelink.job.queue.QueueEvent;
@@ -40,12 +42,26 @@ record EditService(QueueServer queue, JobRecorder recorder) {
                     .outcome();
         }
         switch (outcome) {
-            case DONE -> connection.send("ok");
+            case DONE -> {
+                reportFirmReservation(number, id, connection);
+                connection.send("ok");
+            }
             case CONFLICT ->
                 throw new CommandException(
                         CommandException.FAILED,
                         id + " has just started or ended, so it wasn't changed. Run the command again.");
             default -> throw RerunService.unconfirmed("the change of " + id);
+        }
+    }
+
+    /** The request has no time zone, and its user no known role, so this names neither the time nor the owner. */
+    private void reportFirmReservation(long number, String id, LocalConnection connection) throws IOException {
+        JobRecord job = recorder.records().find(number);
+        WaitReason reason = job == null ? null : job.findings().waiting();
+        if (reason != null && reason.isFirmReservation()) {
+            connection.send(
+                    QueueProtocol.line("say " + id + " stays queued, because it would run into a firm reservation."
+                            + reason.advice(id, Instant.now())));
         }
     }
 

@@ -2,6 +2,7 @@ package org.corelink.job.run;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,8 +24,11 @@ import org.corelink.cluster.Row;
 import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.QueueEngine;
+import org.corelink.job.RunPeriod;
+import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.GpuPause;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.RecordHead;
@@ -36,6 +40,8 @@ import org.corelink.node.NodeMetric;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.Caller;
@@ -44,12 +50,13 @@ import org.corelink.ui.terminal.LocalCommand;
 import org.corelink.ui.terminal.LocalReply;
 import org.corelink.ui.terminal.LocalRequest;
 import org.corelink.ui.terminal.SshTarget;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the node for {@code corelink run --node}. Thread-safe.
  *
  * <p>The command {@code place} takes the caller's process ID, the node or a {@link NodeChoice}, the number of GPUs, the search, the IDs of nodes
- * that have failed, {@code sweep=ID}, {@code share=N}, {@code waits-here=yes} for a job that is queued on this node, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
+ * that have failed, {@code sweep=ID}, {@code share=N}, {@code time=LIMIT}, {@code waits-here=yes} for a job that is queued on this node, and the job's {@linkplain RefusedNodes context}, which starts with a slash. Its last line has the node's ID, and for
  * another node its SSH target and IP address. A line before that can start with {@code note}, and is for the user. With
  * {@code queue = slurm}, the only line can be {@code slurm}: the client then submits the job here, and names the node.
  *
@@ -68,6 +75,7 @@ public final class Placement {
     private static final int FIXED_ARGUMENTS = 4;
     private static final String SWEEP = "sweep=";
     private static final String SHARE = "share=";
+    private static final String TIME = "time=";
     private static final String WAITS_HERE = "waits-here=";
 
     /** Waiting for a shorter reservation is like waiting for a job. */
@@ -93,8 +101,9 @@ public final class Placement {
 
     private record Choice(NodeId node, String user, int gpus, int share, Instant time) {}
 
-    /** {@code spare} is what stays free after the node's queue and this job, or is missing for them. {@code joins} is true if the job needs no further GPU. */
-    private record Load(NodeView node, long spare, long size, boolean joins) {
+    /** {@code spare} is what stays free after the node's queue and this job, or is missing for them. {@code joins} is true if the job needs no further GPU.
+     * {@code contested} counts the free GPUs on which it would run into an ordinary reservation. */
+    private record Load(NodeView node, long spare, long size, boolean joins, long contested) {
         double rank() {
             return spare >= 0 ? spare : (double) spare / Math.max(1, size);
         }
@@ -193,6 +202,7 @@ public final class Placement {
             String context,
             String sweep,
             int share,
+            @Nullable Duration timeLimit,
             NodeChoice nodes,
             boolean waitsHere) {}
 
@@ -208,7 +218,7 @@ public final class Placement {
     private Question question(Caller caller, List<String> words) throws CommandException {
         Map<Boolean, List<String>> isContext = words.stream()
                 .skip(FIXED_ARGUMENTS)
-                .filter(word -> Stream.of(SWEEP, SHARE, WAITS_HERE).noneMatch(word::startsWith))
+                .filter(word -> Stream.of(SWEEP, SHARE, TIME, WAITS_HERE).noneMatch(word::startsWith))
                 .collect(Collectors.partitioningBy(word -> word.startsWith("/")));
         return new Question(
                 caller.uid() + "/" + words.getFirst(),
@@ -218,8 +228,17 @@ public final class Placement {
                 Objects.requireNonNull(isContext.get(true)).stream().findFirst().orElse(RefusedNodes.ALL_JOBS),
                 value(words, SWEEP),
                 value(words, SHARE).matches("[0-9]{1,2}") ? Integer.parseInt(value(words, SHARE)) : 1,
+                timeLimit(value(words, TIME)),
                 NodeChoice.of(words.get(1), view.get()),
                 !value(words, WAITS_HERE).isEmpty());
+    }
+
+    private static @Nullable Duration timeLimit(String text) throws CommandException {
+        try {
+            return JobOptions.parse(text, "").timeLimit();
+        } catch (IllegalArgumentException e) {
+            throw CommandException.usage(String.valueOf(e.getMessage()));
+        }
     }
 
     private String placeWithNotes(Question question, Instant now) throws CommandException {
@@ -338,6 +357,7 @@ public final class Placement {
                         .thenComparing(load -> SlurmNode.of(load.node).isEmpty())
                         .thenComparing(load -> !PendingReboot.isOn(load.node))
                         .thenComparing(load -> load.joins && load.spare >= 0)
+                        .thenComparing(load -> load.spare >= load.contested)
                         .thenComparingDouble(Load::rank)
                         .thenComparing(load -> load.node.self()))
                 .map(Load::node);
@@ -380,13 +400,30 @@ public final class Placement {
                 .flatMap(job -> job.gpus().stream())
                 .map(JobRecord.GpuUse::index)
                 .collect(Collectors.toSet());
-        long free = node.state().gpus().stream()
+        RunPeriod period = RunPeriod.of(search.user(), now, question.timeLimit);
+        List<Plan> plans = PlanReading.of(node.state()).plans();
+        List<Integer> blocked = node.state().gpus().stream()
+                .map(Gpu::index)
+                .filter(gpu -> period.blocker(plans, gpu).isPresent())
+                .toList();
+        List<Gpu> free = node.state().gpus().stream()
+                .filter(gpu -> !blocked.contains(gpu.index()))
                 .filter(gpu -> (!taken.contains(gpu.index()) || gpu.parts().size() > 1)
                         && search.couldMatch(node, gpu)
                         && !paused.contains(gpu))
                 .flatMap(gpu -> gpu.parts().stream())
                 .filter(gpu -> isFreeFor(search.user(), node, gpu))
+                .toList();
+        long contested = free.stream()
+                .filter(gpu -> period.firstConflict(plans, List.of(gpu.index())).isPresent())
                 .count();
+        // A job that fits passes those that wait for a firm reservation.
+        long passed = blocked.isEmpty()
+                ? open.stream()
+                        .filter(Placement::waitsForFirm)
+                        .mapToLong(job -> job.labels().requestedGpus())
+                        .sum()
+                : 0;
         // In a large cluster, this node has only some of another one's queued jobs.
         long queued = Math.max(
                 open.stream()
@@ -406,8 +443,10 @@ public final class Placement {
                 .count();
         SharedLoad shared = new SharedLoad();
         if (node.state().gpus().stream().anyMatch(gpu -> gpu.inventory().canBeShared())) {
-            open.forEach(job ->
-                    shared.add(job.labels().user(), job.labels().options().share(), job.givenGpus()));
+            open.stream()
+                    .filter(job -> Collections.disjoint(job.givenGpus(), blocked))
+                    .forEach(job -> shared.add(
+                            job.labels().user(), job.labels().options().share(), job.givenGpus()));
             pending.values().stream()
                     .filter(choice -> choice.node.equals(node.id()))
                     .forEach(choice -> shared.add(choice.user, choice.share, List.of()));
@@ -418,14 +457,22 @@ public final class Placement {
         boolean isCounted = joins || (question.waitsHere && node.self());
         long reserved = node.state().gpus().stream()
                 .filter(gpu -> search.couldMatch(node, gpu) && !paused.contains(gpu))
-                .filter(gpu -> isLongReserved(search.user(), node, gpu, now))
+                .filter(gpu -> blocked.contains(gpu.index()) || isLongReserved(search.user(), node, gpu, now))
                 .mapToLong(gpu -> gpu.parts().size())
                 .sum();
         return new Load(
                 node,
-                free - Math.max(0, queued + chosen - passengers - started) - (isCounted ? 0 : question.count),
+                free.size()
+                        - Math.max(0, queued - passed + chosen - passengers - started)
+                        - (isCounted ? 0 : question.count),
                 search.possible(node) - paused.size() - reserved,
-                joins);
+                joins,
+                contested);
+    }
+
+    private static boolean waitsForFirm(JobRecord job) {
+        WaitReason reason = job.findings().waiting();
+        return job.isQueued() && reason != null && reason.isFirmReservation();
     }
 
     /** Whether somebody else has reserved it for many more hours. How long a job will run is anybody's guess. */

@@ -1,6 +1,8 @@
 package org.corelink.job.run;
 
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.zone.ZoneRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import org.corelink.job.queue.QueueSnapshot;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.ProcStat;
 import org.corelink.node.linux.RunningProcess;
+import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.CommandException;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +61,7 @@ final class QueueConnections {
                 ? null
                 : commands.get(entry.checkpoint().command());
         if (run != null && reason != null) {
-            run.setWaitReason(reason);
+            run.setWaitReason(entry.job().number(), reason);
         }
     }
 
@@ -83,15 +86,24 @@ final class QueueConnections {
             boolean isEdited = options != null
                     && !Objects.equals(
                             options.timeLimit(), run.question.options().timeLimit());
+            run.say(List.of(warning(lease, options, run.question.zone(), run.showsNames)));
             run.start(start.number(), lease, isEdited ? limit : "", messages);
         });
         Claimant claimant = claimants.remove(lease.process());
         if (claimant != null) {
+            String warning = warning(lease, options, ZoneId.systemDefault().getRules(), false);
             claimant.channel.sendLast((start.warning().isEmpty() ? "" : "say Warning: " + start.warning() + "\n")
+                    + (warning.isEmpty() ? "" : QueueProtocol.line("say " + warning) + "\n")
                     + limit
                     + messages.start(start.number(), claimant.program, lease, false, false));
         }
         return claimant != null;
+    }
+
+    private String warning(Lease lease, @Nullable JobOptions options, ZoneRules zone, boolean showsNames) {
+        Reservation held = lease.reservation();
+        return messages.notes(zone, showsNames)
+                .warning(held.user(), options == null ? null : options.timeLimit(), held.gpus());
     }
 
     void dismiss(RunningProcess process) {

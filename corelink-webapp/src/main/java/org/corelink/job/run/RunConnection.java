@@ -10,6 +10,7 @@ import org.corelink.job.queue.Lease;
 import org.corelink.job.queue.QueueClient;
 import org.corelink.job.queue.QueueEvent;
 import org.corelink.shared.Impure;
+import org.jspecify.annotations.Nullable;
 
 /** The connection of a {@code corelink run} that waits in the foreground. Thread-safe, and never waits for the command. */
 @Impure
@@ -23,10 +24,15 @@ final class RunConnection {
     final GpuSearch search;
     final LineChannel channel;
 
+    /** Whether its user may see whose reservation it meets. */
+    volatile boolean showsNames;
+
     private boolean hasId;
     private int position;
     private String delay = "";
-    private long keptFor;
+    private long number;
+    private WaitReason reason = WaitReason.of(WaitReason.Kind.JOBS);
+    private @Nullable WaitReason reportedFirm;
 
     RunConnection(RunQuestion question, RunRequest job, GpuSearch search, LineChannel channel) {
         this.question = question;
@@ -60,12 +66,14 @@ final class RunConnection {
         return new QueueEvent.Submit(call, request, labels, job.command(), null, question.waits(), null);
     }
 
-    synchronized void setWaitReason(WaitReason reason) {
-        keptFor = reason.keptFor();
+    synchronized void setWaitReason(long jobNumber, WaitReason next) {
+        number = jobNumber;
+        reason = next;
     }
 
     /** Tells the command its position, if that is news. */
     synchronized void report(int next, boolean isStorageFailing, RunMessages messages) {
+        long keptFor = reason.keptFor();
         String nextDelay = messages.delay(request, isStorageFailing)
                 + (keptFor == 0 ? "" : " " + WaitReason.describeKept(messages.id(keptFor)));
         int step = Math.min(next, MAX_REPORTED_POSITION + 1);
@@ -75,6 +83,10 @@ final class RunConnection {
         }
         position = step;
         delay = nextDelay;
+        if (reason.isFirmReservation() && !reason.equals(reportedFirm)) {
+            reportedFirm = reason;
+            say(List.of(messages.notes(question.zone(), showsNames).waiting(reason, messages.id(number))));
+        }
     }
 
     /** Tells a detached command that its job is accepted, once. */

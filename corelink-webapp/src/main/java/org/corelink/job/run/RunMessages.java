@@ -3,6 +3,8 @@ package org.corelink.job.run;
 import static org.corelink.shared.text.Plural.counted;
 
 import java.time.Instant;
+import java.time.zone.ZoneRules;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +14,10 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
+import org.corelink.job.RunPeriod;
 import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.job.local.RunRequest;
@@ -32,6 +34,8 @@ import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.node.linux.Uptime;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.shared.Impure;
@@ -68,6 +72,19 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view, Bool
 
     String id(long number) {
         return self().name() + "/" + number;
+    }
+
+    ReservationNotes notes(ZoneRules zone, boolean showsNames) {
+        return new ReservationNotes(book.plans(), new TerminalTime(Instant.now(), zone), showsNames);
+    }
+
+    /** The indexes of this node's GPUs that can match. */
+    List<Integer> matching(GpuSearch search) {
+        NodeView node = self();
+        return node.state().gpus().stream()
+                .filter(gpu -> search.couldMatch(node, gpu))
+                .map(Gpu::index)
+                .toList();
     }
 
     /** Why the queue hasn't taken a job. */
@@ -154,11 +171,22 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view, Bool
     /** {@code "ws7 has 2 free. To use them, add --node ws7"}; empty if no other node has enough. */
     String others(RunQuestion question, GpuSearch search) {
         int count = question.count();
+        RunPeriod period =
+                RunPeriod.of(search.user(), Instant.now(), question.options().timeLimit());
         return view.get().nodes().stream()
                 .filter(node -> !node.self() && !node.state().simulated() && search.free(node) >= count)
+                .filter(node -> search.free(node) - countFreeButBlocked(node, period) >= count)
                 .max(Comparator.comparingLong(search::free))
                 .map(node -> node.name() + " has " + search.free(node) + " free. " + howToUse(node, count))
                 .orElseGet(() -> ReservationMessages.asleep(view.get(), count, search));
+    }
+
+    private static long countFreeButBlocked(NodeView node, RunPeriod period) {
+        List<Plan> plans = PlanReading.of(node.state()).plans();
+        return node.state().gpus().stream()
+                .filter(gpu ->
+                        node.isFree(gpu) && period.blocker(plans, gpu.index()).isPresent())
+                .count();
     }
 
     /** Only a node that shares its records is known to take {@code --node}. */
@@ -195,9 +223,13 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view, Bool
 
     /** Who holds the GPUs, and where else there are enough. */
     List<String> details(RunQuestion question, GpuSearch search, boolean mayView) {
-        return Stream.concat(
-                        holders(question, search, mayView).stream(), Stream.of(mayView ? others(question, search) : ""))
-                .toList();
+        List<String> lines = new ArrayList<>(holders(question, search, mayView));
+        if (!question.waits()) {
+            lines.add(notes(question.zone(), mayView)
+                    .refusal(search.user(), question.options().timeLimit(), matching(search)));
+        }
+        lines.add(mayView ? others(question, search) : "");
+        return lines;
     }
 
     String position(GpuRequest request, int position) {

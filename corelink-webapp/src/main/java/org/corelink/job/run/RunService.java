@@ -149,6 +149,7 @@ public final class RunService {
             connection.send("say " + RunMessages.limit(question) + "\nfor " + question.endText());
         }
         RunConnection run = new RunConnection(question, job, search, new LineChannel(connection.handOver()));
+        run.showsNames = admission.showsReservers(job);
         Reply reply = queue.submit(run);
         QueueSnapshot snapshot = queue.snapshot();
         Integer position = snapshot.positions().get(run.request.client());
@@ -158,8 +159,10 @@ public final class RunService {
         } else if (run.isDetached()) {
             run.sendId(messages.id(reply.numbers().getFirst()));
         } else if (isNew && position != null) {
+            boolean mayView = admission.mayView(job);
+            run.showsNames = mayView;
             run.report(position, snapshot.isStorageFailing(), messages);
-            run.say(admission.details(question, job, search));
+            run.say(messages.details(question, search, mayView));
             long ownAhead = snapshot.line().get().stream()
                     .limit(position - 1L)
                     .filter(other ->

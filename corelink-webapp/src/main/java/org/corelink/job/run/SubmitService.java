@@ -96,6 +96,7 @@ record SubmitService(
         long number = reply.numbers().getFirst();
         var _ = Admission.await(START_TIMEOUT, () -> !isQueued(number) || !queue.thread.isStarting(number));
         sendNotes(job, choice, outdated.get(), isQueued(number), connection);
+        sendReservationNote(job, number, false, connection);
         connection.send(acceptance(choice.runner().client.process() == null) + messages.id(number));
     }
 
@@ -198,6 +199,25 @@ record SubmitService(
                             .map(pause -> pause.explain(new TerminalTime(Instant.now(), job.question.zone())::format))
                             .toList());
         }
+    }
+
+    /** Names the future reservation that the stored job with this number waits for, or may run into. It stands for all jobs of a batch. */
+    void sendReservationNote(Submission job, long number, boolean isBatch, LocalConnection connection)
+            throws IOException, InterruptedException {
+        RunMessages messages = admission.messages();
+        JobRecord record = records.find(number);
+        if (record == null || messages.book().plans().isEmpty()) {
+            return;
+        }
+        ReservationNotes notes = messages.notes(job.question.zone(), admission.mayView(job.request));
+        String id = messages.id(number);
+        String note = notes.waiting(
+                record.findings().waiting(), isBatch ? "$(corelink jobs -q queued sweep:" + id + ")" : id);
+        if (note.isEmpty()) {
+            List<Integer> gpus = isBatch || record.isQueued() ? messages.matching(job.search) : record.givenGpus();
+            note = notes.warning(job.request.user(), record.labels().options().timeLimit(), gpus);
+        }
+        say(connection, List.of(note));
     }
 
     private void repeatResponse(Reply reply, LocalConnection connection)

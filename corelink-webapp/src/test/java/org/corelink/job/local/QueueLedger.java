@@ -1,5 +1,6 @@
 package org.corelink.job.local;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -38,6 +39,10 @@ final class QueueLedger {
         RunningProcess process;
 
         List<Gpu> gpus = List.of();
+
+        @Nullable
+        Duration timeLimit;
+
         int share = 1;
         long first;
         boolean hasStarted;

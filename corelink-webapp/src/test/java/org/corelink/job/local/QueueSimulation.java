@@ -3,7 +3,9 @@ package org.corelink.job.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +51,7 @@ import org.corelink.node.gpu.PcieLink;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.machine.MachineReading;
 import org.corelink.node.machine.PreviousBoot;
+import org.corelink.node.reservation.Plan;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.Reservations;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +74,8 @@ final class QueueSimulation {
 
     private static final int NO_GPU = -1;
     private static final List<String> DIRECTORIES = List.of("/vision", "/speech");
+    private static final List<@Nullable Duration> LIMITS =
+            Arrays.asList(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(48), null);
     private static final NodeState NODE = node();
 
     final QueueLedger ledger = new QueueLedger();
@@ -88,6 +93,9 @@ final class QueueSimulation {
     /** Decides which jobs go first; null if none does. The other choices of a seed don't depend on it. */
     private final @Nullable Random urgency;
 
+    /** Decides the time limits and the future reservations; null if there are none. */
+    private final @Nullable Random planning;
+
     private final Consumer<Supplier<String>> trace;
     private final SimulatedHost host = new SimulatedHost();
     private final SimulatedDisk disk;
@@ -97,6 +105,7 @@ final class QueueSimulation {
 
     private final Map<RunningProcess, Job> waiting = new LinkedHashMap<>();
     private List<Reservation> reserved = List.of();
+    private List<Plan> plans = List.of();
     /** Runners of systemd that have died, until it starts them again. */
     private final Set<QueueClient> restarting = new HashSet<>();
 
@@ -122,6 +131,7 @@ final class QueueSimulation {
         hasSharing = seed % 5 >= 3;
         hasLastingObstacles = seed % 2 == 1;
         urgency = seed % 7 == 6 ? new Random(seed) : null;
+        planning = seed % 4 >= 2 ? new Random(seed) : null;
         disk = new SimulatedDisk(random);
         startServer();
     }
@@ -173,6 +183,8 @@ final class QueueSimulation {
         missing.clear();
         restarting.clear();
         reserved = hasLastingObstacles ? reserveOne() : List.of();
+        // It's far enough from all limits that no job stops fitting while the rest runs.
+        plans = hasLastingObstacles ? planOne(Duration.ofHours(6)) : List.of();
         lostGpu = hasLastingObstacles ? random.nextInt(GPUS.size()) : NO_GPU;
         isInMaintenance = false;
         sample();
@@ -199,7 +211,7 @@ final class QueueSimulation {
     /** Only jobs that could have used its GPU compete with one that has started. */
     private void checkFairness(Job started, List<Job> runningBefore) {
         List<GpuRequest> rivals = queue.snapshot().line().get().stream()
-                .filter(other -> started.gpus.stream().allMatch(gpu -> isOpenTo(other.user(), gpu)))
+                .filter(other -> started.gpus.stream().allMatch(gpu -> isOpenTo(other, gpu)))
                 .filter(this::canRun)
                 .toList();
         ledger.checkTurn(started, rivals);
@@ -211,15 +223,29 @@ final class QueueSimulation {
     /** Whether an idle node has enough whole GPUs or enough MIG instances for it. */
     private boolean canRun(GpuRequest request) {
         List<Gpu> open = GPUS.stream()
-                .filter(gpu -> isOpenTo(request.user(), gpu))
+                .filter(gpu -> isOpenTo(request, gpu))
                 .flatMap(gpu -> gpu.parts().stream())
                 .toList();
         long instances = open.stream().filter(Gpu::isPart).count();
         return Math.max(instances, open.size() - instances) >= request.count();
     }
 
-    private boolean isOpenTo(String user, Gpu gpu) {
+    private boolean runsIntoFirm(GpuRequest request, Gpu gpu) {
+        Duration limit = job(request.program()).timeLimit;
+        Instant now = host.now().time();
+        Instant end = now.plus(limit == null ? Duration.ofHours(12) : limit.plusMinutes(2));
+        return plans.stream()
+                .anyMatch(plan -> plan.isFirm()
+                        && plan.gpus().contains(gpu.index())
+                        && !plan.user().equals(request.user())
+                        && plan.start().isBefore(end)
+                        && plan.end().isAfter(now));
+    }
+
+    private boolean isOpenTo(GpuRequest request, Gpu gpu) {
+        String user = request.user();
         return gpu.index() != lostGpu
+                && !runsIntoFirm(request, gpu)
                 && reserved.stream()
                         .allMatch(
                                 each -> each.user().equals(user) || !each.gpus().contains(gpu.index()));
@@ -259,7 +285,10 @@ final class QueueSimulation {
                 host.clockError =
                         Duration.ofHours(pick(List.of(0, 0, -2, 2, -960, 960)).orElseThrow());
             case 5 -> isInMaintenance = random.nextInt(4) == 0;
-            case 6 -> reserved = reserveOne();
+            case 6 -> {
+                reserved = reserveOne();
+                plans = planOne(Duration.ofMinutes(40));
+            }
             case 7 ->
                 pick(DIRECTORIES)
                         .filter(directory -> !missing.remove(directory))
@@ -280,6 +309,16 @@ final class QueueSimulation {
     private List<Reservation> reserveOne() {
         return List.of(new Reservation(
                 List.of(random.nextInt(GPUS.size())), pick(USERS).orElseThrow(), null, "", null, false));
+    }
+
+    private List<Plan> planOne(Duration delay) {
+        if (planning == null) {
+            return List.of();
+        }
+        Instant start = host.now().time().plus(delay);
+        List<Integer> gpus = List.of(planning.nextInt(GPUS.size()));
+        String user = USERS.get(planning.nextInt(USERS.size()));
+        return List.of(new Plan(gpus, user, start, start.plus(Duration.ofHours(8)), "", planning.nextInt(4) > 0));
     }
 
     private void killOwnRunner() {
@@ -338,7 +377,7 @@ final class QueueSimulation {
         calls.clear();
         watched.clear();
         hungWrite = null;
-        sample = new QueueEvent.Sample(List.of(), Duration.ZERO, new Reservations(List.of()), null, false);
+        sample = new QueueEvent.Sample(List.of(), Duration.ZERO, new Reservations(List.of()), List.of(), null, false);
         recorder = new JobRecorder(
                 disk, host, () -> new Tick(host.now().time(), host.now().uptime()));
         queue = new SteppedQueueThread(
@@ -395,7 +434,7 @@ final class QueueSimulation {
             Gpu gpu = gpus.get(lostGpu);
             gpus.set(lostGpu, new Gpu(gpu.inventory(), gpu.reading(), GpuCondition.error(GpuCondition.LOST)));
         }
-        sample = new QueueEvent.Sample(gpus, host.now().uptime(), new Reservations(reserved), null, true);
+        sample = new QueueEvent.Sample(gpus, host.now().uptime(), new Reservations(reserved), plans, null, true);
         queue.refresh();
     }
 
@@ -433,6 +472,7 @@ final class QueueSimulation {
                 pick(DIRECTORIES).orElseThrow());
         ledger.jobs.add(job);
         job.original = original;
+        job.timeLimit = planning == null ? null : LIMITS.get(planning.nextInt(LIMITS.size()));
         job.first = urgency != null && urgency.nextInt(4) == 0 ? ledger.jobs.size() : 0;
         job.share = hasSharing && hasFaults && !client.isCommand() && job.request.count() == 1
                 ? pick(List.of(1, 2, 3, 3, 3, 3)).orElseThrow()
@@ -484,7 +524,7 @@ final class QueueSimulation {
                         job.name,
                         "",
                         request.count())
-                .with(new JobOptions(null, job.share, job.first));
+                .with(new JobOptions(job.timeLimit, job.share, job.first));
         calls.put(++lastCall, onReply);
         apply(new QueueEvent.Submit(
                 lastCall,
@@ -617,8 +657,8 @@ final class QueueSimulation {
     private void checkGpus(Lease lease) {
         assertThat(isInMaintenance).as("Guarantee 2: a start in maintenance").isFalse();
         assertThat(lease.of(GPUS))
-                .as("Guarantee 2: a start on a reserved or lost GPU")
-                .allMatch(gpu -> isOpenTo(lease.reservation().user(), gpu));
+                .as("Guarantee 2: a start on a reserved or lost GPU, or into a firm reservation")
+                .allMatch(gpu -> isOpenTo(job(lease.reservation().purpose()).request, gpu));
     }
 
     private void carryOut(QueueEffect effect) {

@@ -30,12 +30,13 @@ class QueueSimulationTest {
                         "verdict=LATER",
                         "its runner was killed",
                         "presence=DISCONNECTED",
-                        "stays lost");
+                        "stays lost",
+                        "firm reservation");
     }
 
     private static String trace() {
         StringBuilder text = new StringBuilder();
-        for (int seed = 0; seed < 3; seed++) {
+        for (int seed = 0; seed < 4; seed++) {
             new QueueSimulation(seed, line -> text.append(line.get()).append('\n')).run();
         }
         return text.toString();

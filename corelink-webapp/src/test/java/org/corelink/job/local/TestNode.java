@@ -214,7 +214,12 @@ final class TestNode implements JobHost {
                 .filter(lease -> lease.reservation().gpus().contains(gpu))
                 .forEach(lease -> apply(new QueueEvent.Finished(numberOf(lease.process()))));
         apply(new QueueEvent.Sample(
-                List.of(QueueSimulation.gpu(gpu)), Duration.ofDays(999), new Reservations(List.of()), null, true));
+                List.of(QueueSimulation.gpu(gpu)),
+                Duration.ofDays(999),
+                new Reservations(List.of()),
+                List.of(),
+                null,
+                true));
         apply(new QueueEvent.Submit(
                 0,
                 new GpuRequest(

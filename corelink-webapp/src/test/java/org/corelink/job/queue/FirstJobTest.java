@@ -65,7 +65,7 @@ class FirstJobTest {
         private void sample(boolean isOpen) {
             uptime = uptime.plusSeconds(1);
             queue.on(new QueueEvent.Sample(
-                    List.of(GpuAssignmentTest.gpu(0)), uptime, new Reservations(List.of()), null, isOpen));
+                    List.of(GpuAssignmentTest.gpu(0)), uptime, new Reservations(List.of()), List.of(), null, isOpen));
         }
 
         JobRecord job(long number) {

@@ -83,7 +83,7 @@ class GpuAssignmentTest {
     }
 
     private void look(TestQueue queue, List<Gpu> gpus, Reservations reserved) {
-        queue.on(new QueueEvent.Sample(gpus, uptime().plusSeconds(1), reserved, restart, true));
+        queue.on(new QueueEvent.Sample(gpus, uptime().plusSeconds(1), reserved, List.of(), restart, true));
         queue.snapshot().leases().stream()
                 .map(Lease::process)
                 .filter(process -> !running.contains(process))
@@ -370,14 +370,14 @@ class GpuAssignmentTest {
         queue.on(new QueueEvent.Exit(process(first)));
         Duration end = uptime();
         now = now.plusSeconds(5);
-        queue.on(new QueueEvent.Sample(GPUS, end.minusSeconds(1), NONE, null, true));
+        queue.on(new QueueEvent.Sample(GPUS, end.minusSeconds(1), NONE, List.of(), null, true));
         assertThat(gpus(queue, second)).as("an older reading").isEmpty();
         List<Gpu> full = GPUS.stream()
                 .map(gpu -> gpu.with(GpuMetric.MEMORY_TOTAL, 140_000).with(GpuMetric.MEMORY_USED, 90_000))
                 .toList();
-        queue.on(new QueueEvent.Sample(full, uptime(), NONE, null, true));
+        queue.on(new QueueEvent.Sample(full, uptime(), NONE, List.of(), null, true));
         assertThat(gpus(queue, second)).as("memory in use").isEmpty();
-        queue.on(new QueueEvent.Sample(GPUS, uptime(), NONE, null, true));
+        queue.on(new QueueEvent.Sample(GPUS, uptime(), NONE, List.of(), null, true));
         assertThat(gpus(queue, second)).containsExactly(0);
     }
 

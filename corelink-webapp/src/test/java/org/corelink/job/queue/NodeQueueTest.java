@@ -63,7 +63,7 @@ class NodeQueueTest {
     private void pass(int seconds) {
         for (int second = 0; second < seconds; second++) {
             uptime = uptime.plusSeconds(1);
-            queue.on(new QueueEvent.Sample(gpus, uptime, new Reservations(reserved), null, true));
+            queue.on(new QueueEvent.Sample(gpus, uptime, new Reservations(reserved), List.of(), null, true));
             queue.on(new QueueEvent.Tick());
             while (!queue.offers.isEmpty()) {
                 QueueEffect.Offer offer = queue.offers.remove();
@@ -131,7 +131,7 @@ class NodeQueueTest {
         submit("/", 1);
         assertThat(reason(submit("/", 1))).isEqualTo(WaitReason.Kind.JOBS);
         assertThat(job(submit("/", 2)).findings().waiting())
-                .isEqualTo(new WaitReason(WaitReason.Kind.RESERVATION, "ben", end, 0));
+                .isEqualTo(new WaitReason(WaitReason.Kind.RESERVATION, "ben", null, end, 0));
     }
 
     /** A job for one GPU, after one for both has waited for eleven minutes. */
