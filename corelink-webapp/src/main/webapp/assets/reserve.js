@@ -114,7 +114,7 @@ async function send() {
   settle(form, question);
   if (!isDone) correct(question);
   const isLeft = ![...question.fields].some((field) => isTouched(field, question));
-  if (isDone) for (const field of [until, form.elements.purpose]) if (!isTouched(field, question)) reset(field);
+  if (isDone) for (const field of [until, form.elements.purpose, form.elements.firm]) if (!isTouched(field, question)) reset(field);
   if (isDone && isLeft) dialog.close();
   else message.textContent = text;
 }

@@ -82,7 +82,8 @@ public record GpuTimes(
                 .distinct()
                 .forEach(parts::add);
         Optional<Plan> next = nextPlan(row);
-        next.ifPresent(plan -> parts.add("reserved for " + plan.user() + " from " + Quantity.time(plan.start())));
+        next.ifPresent(plan ->
+                parts.add("reserved for " + plan.user() + " from " + Quantity.time(plan.start()) + plan.firmSuffix()));
         if (row.isFree() && NodeCells.hasQueue(row.node())) {
             parts.add("a queued job may take it");
         }
@@ -108,7 +109,7 @@ public record GpuTimes(
 
     private static String describePlan(Plan plan) {
         return "Reserved for " + plan.user() + " from " + Quantity.time(plan.start()) + " until "
-                + Quantity.time(plan.end());
+                + Quantity.time(plan.end()) + plan.firmSuffix();
     }
 
     private static String format(Duration time) {

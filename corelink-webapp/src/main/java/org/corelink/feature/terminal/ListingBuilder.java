@@ -117,7 +117,8 @@ record ListingBuilder(ClusterView view, List<NodeAlert> alerts, long nowNanos, I
                 values.put(ListedRow.JOB_TITLE, Column.RUN.cell(row).text());
             }
             GpuTimes.nextPlan(row)
-                    .ifPresent(plan -> values.put(ListedRow.PLAN, plan.user() + " from " + time(plan.start())));
+                    .ifPresent(plan -> values.put(
+                            ListedRow.PLAN, plan.user() + " from " + time(plan.start()) + plan.firmSuffix()));
             List<String> times = GpuTimes.of(row).describe(ListingBuilder::duration);
             if (!times.isEmpty()) {
                 values.put(ListedRow.TIMES, String.join(", ", times));

@@ -177,7 +177,8 @@ public final class JobEntries {
                         waited == null ? null : (Long) waited.toSeconds(),
                         status.isResultUnknown(),
                         job.isSuspended(),
-                        isRunning ? allocation(job).orElse(null) : null),
+                        isRunning ? allocation(job).orElse(null) : null,
+                        false),
                 status);
     }
 
@@ -254,13 +255,18 @@ public final class JobEntries {
                 status.job()
                         .waitReason()
                         .filter(reason -> isWorthShowing(reason, pauses))
-                        .map(_ -> status.job().describeWait())
+                        .map(reason -> status.job().describeWait() + advice(status.job(), reason))
                         .orElseGet(() -> paused(status.job(), pauses));
             case RUNNING -> progress(status, now).orElse(usage.hasCause() ? usage.diagnosis() : "");
             case STALLED -> cause.orElse("");
             case UNKNOWN -> status.unknownReason();
             case FAILED, FINISHED, STOPPED -> status.isResultUnknown() ? "" : "Result: " + status.resultText() + ".";
         };
+    }
+
+    private String advice(Job job, WaitReason reason) {
+        JobPart part = job.parts().getFirst();
+        return reason.advice(part.host() + "/" + part.record().number(), now);
     }
 
     /** Waiting for other jobs goes without saying, and a known pause has its own text. */
@@ -316,9 +322,9 @@ public final class JobEntries {
                         && !each.isUnidentified()
                         && !listed.contains(each.jobId())
                         && !isListedAsJob(node, each, used))
-                .map(each -> reserved(node, each, null));
-        Stream<JobEntry> planned =
-                NodeBookings.planned(node).stream().map(each -> reserved(node, each.reservation(), each.start()));
+                .map(each -> reserved(node, each, null, false));
+        Stream<JobEntry> planned = NodeBookings.planned(node).stream()
+                .map(each -> reserved(node, each.reservation(), each.start(), each.isFirm()));
         return Stream.of(queue.stream().map(each -> queued(node, each)), held, planned)
                 .flatMap(entries -> entries);
     }
@@ -332,7 +338,7 @@ public final class JobEntries {
         return reservation.job() && Boolean.FALSE.equals(isUnused(node, reservation));
     }
 
-    private static JobEntry reserved(NodeView node, Reservation reservation, @Nullable Instant start) {
+    private static JobEntry reserved(NodeView node, Reservation reservation, @Nullable Instant start, boolean isFirm) {
         Place place = new Place(node.id(), node.name(), reservation.gpus());
         String id = String.join(
                 "/", "reserved", node.id().value(), place.gpuList(), reservation.user(), Objects.toString(start, ""));
@@ -349,13 +355,14 @@ public final class JobEntries {
                 reservation.end(),
                 Metrics.NONE,
                 switch (reservation.scheduler()) {
-                    case NONE, UNKNOWN, CLOSED -> "";
+                    case NONE -> isFirm ? "Firm reservation." : "";
+                    case UNKNOWN, CLOSED -> "";
                     case CORELINK -> "Held by corelink run.";
                     case SLURM -> "Held by Slurm.";
                     case KUBERNETES -> "Held by Kubernetes.";
                 },
                 null,
-                Facts.NONE,
+                isFirm ? Facts.FIRM : Facts.NONE,
                 null);
     }
 

@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobResult;
-import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.JobStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -97,19 +96,22 @@ public record JobEntry(
         static final Metrics NONE = new Metrics(null, null, null, null);
     }
 
-    /** What only a job's record tells.
+    /** What only a job's record or a reservation tells.
      *
      * @param shortId such as {@code ws2/17}; empty for none
      * @param waitedSeconds for GPUs, until it started or ended; null if unknown, or while it is queued
      * @param allocation null unless it is a running job of {@code corelink run} that holds its GPUs
+     * @param isFirm whether it is a firm reservation that has yet to start
      */
     public record Facts(
             String shortId,
             @Nullable Long waitedSeconds,
             boolean isResultUnknown,
             boolean isSuspended,
-            @Nullable Allocation allocation) {
-        public static final Facts NONE = new Facts("", null, false, false, null);
+            @Nullable Allocation allocation,
+            boolean isFirm) {
+        public static final Facts NONE = new Facts("", null, false, false, null, false);
+        static final Facts FIRM = new Facts("", null, false, false, null, true);
     }
 
     /**
@@ -244,8 +246,7 @@ public record JobEntry(
         if (end == null) {
             return Optional.ofNullable(status)
                     .flatMap(known -> known.job().waitReason())
-                    .map(WaitReason::until)
-                    .map(until -> "Its GPUs are reserved until " + clock.apply(until) + ".")
+                    .map(reason -> reason.describePeriod(clock))
                     .orElse("");
         }
         return state.group() == State.RESERVED

@@ -80,6 +80,9 @@ public final class JobListJson {
             json.flag("suspended", entry.facts().isSuspended())
                     .flag("gpusUnused", allocation == null ? null : allocation.isUnused());
         }
+        if (entry.facts().isFirm()) {
+            json.flag("firm", true);
+        }
         if (entry.queue() != null) {
             json.number("queuePosition", entry.queue().position())
                     .number("queuedCommands", entry.queue().count());
@@ -96,8 +99,9 @@ public final class JobListJson {
         RunsJson.writeRecord(json, status);
         status.job()
                 .waitReason()
-                .ifPresent(reason ->
-                        json.text("waitReason", EnumWords.of(reason.kind())).text("waitUntil", reason.until()));
+                .ifPresent(reason -> json.text("waitReason", EnumWords.of(reason.kind()))
+                        .text("waitFrom", reason.from())
+                        .text("waitUntil", reason.until()));
         status.job().keptFor().ifPresent(id -> json.text("gpusKeptFor", id));
         status.leftover().ifPresent(leftover -> json.text("idleLeftover", leftover.program()));
         JobOptions options = status.job().options();
@@ -189,7 +193,8 @@ public final class JobListJson {
                         json.number("waitedSeconds").orElse(null),
                         Boolean.FALSE.equals(json.fields().get("resultKnown")),
                         json.flag("suspended"),
-                        null),
+                        null,
+                        json.flag("firm")),
                 null);
     }
 

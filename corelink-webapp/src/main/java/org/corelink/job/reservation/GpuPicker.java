@@ -12,6 +12,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
 import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.SearchContext;
+import org.corelink.job.RunPeriod;
 import org.corelink.job.queue.GpuSelection;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
@@ -122,8 +123,7 @@ record GpuPicker(Booking booking, Query query, Instant now, SearchContext contex
             return Outlook.FREE;
         }
         Row row = new Row(node, gpu);
-        Duration timeLeft = GpuTimes.of(row).timeLeft();
-        if (timeLeft != null && now.plus(timeLeft).isBefore(start())) {
+        if (jobsEndBefore(row, start(), now)) {
             return Outlook.FREE_IN_TIME;
         }
         boolean isReleased = !row.reservations().isEmpty()
@@ -133,6 +133,12 @@ record GpuPicker(Booking booking, Query query, Instant now, SearchContext contex
                 .without(Reason.RECENT_USE, Reason.MAINTENANCE)
                 .isFree();
         return isReleased || isUnused ? Outlook.FREE_IN_TIME : Outlook.IN_USE;
+    }
+
+    /** Whether the time limits of all jobs on the GPU end them by then. */
+    static boolean jobsEndBefore(Row row, Instant time, Instant now) {
+        Duration timeLeft = GpuTimes.of(row).timeLeft();
+        return timeLeft != null && !RunPeriod.latestEnd(now, timeLeft).isAfter(time);
     }
 
     private boolean endsInTime(Reservation reservation) {

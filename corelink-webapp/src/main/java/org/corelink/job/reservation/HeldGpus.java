@@ -24,14 +24,15 @@ record HeldGpus(
         String user,
         @Nullable Instant start,
         @Nullable Instant end,
-        String note) {
+        String note,
+        boolean isFirm) {
     static HeldGpus of(NodeView node, Reservation reservation) {
         return new HeldGpus(
-                node, reservation.gpus(), reservation.user(), null, reservation.end(), reservation.purpose());
+                node, reservation.gpus(), reservation.user(), null, reservation.end(), reservation.purpose(), false);
     }
 
     static HeldGpus of(NodeView node, Plan plan) {
-        return new HeldGpus(node, plan.gpus(), plan.user(), plan.start(), plan.end(), plan.purpose());
+        return new HeldGpus(node, plan.gpus(), plan.user(), plan.start(), plan.end(), plan.purpose(), plan.isFirm());
     }
 
     /** The variables that select these GPUs, as {@code corelink run} sets them. A partitioned GPU is used through its MIG instances. */
@@ -58,7 +59,7 @@ record HeldGpus(
     }
 
     HeldGpus withGpus(List<Integer> others) {
-        return new HeldGpus(node, others, user, start, end, note);
+        return new HeldGpus(node, others, user, start, end, note, isFirm);
     }
 
     /** {@code "GPUs 0, 1 on ws3"}. */
@@ -71,6 +72,7 @@ record HeldGpus(
         return name()
                 + (start == null ? "" : " from " + time.format(start))
                 + (end == null ? "" : " until " + time.format(end))
+                + (isFirm ? ", firm" : "")
                 + (note.isEmpty() ? "" : " (" + note + ")");
     }
 
@@ -92,6 +94,7 @@ record HeldGpus(
                 .text("user", user)
                 .text("from", start)
                 .text("until", end)
-                .text("purpose", note);
+                .text("purpose", note)
+                .flag("firm", start == null ? null : (Boolean) isFirm);
     }
 }

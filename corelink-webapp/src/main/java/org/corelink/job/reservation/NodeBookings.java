@@ -34,7 +34,7 @@ public final class NodeBookings {
             @Nullable Duration waited) {}
 
     /** A reservation that starts later. */
-    public record Planned(Instant start, Reservation reservation) {}
+    public record Planned(Instant start, Reservation reservation, boolean isFirm) {}
 
     /** Commands whose details the node didn't send come last, as one entry. */
     public static List<Queued> queue(NodeView node) {
@@ -75,7 +75,8 @@ public final class NodeBookings {
         return PlanReading.of(node.state()).plans().stream()
                 .map(plan -> new Planned(
                         plan.start(),
-                        new Reservation(plan.gpus(), plan.user(), plan.end(), plan.purpose(), null, false)))
+                        new Reservation(plan.gpus(), plan.user(), plan.end(), plan.purpose(), null, false),
+                        plan.isFirm()))
                 .toList();
     }
 }

@@ -135,7 +135,7 @@ record ReleaseAction(ReservationDesk desk, LocalRequest request, CommandArgument
         if (found.isEmpty() && arguments.has(FROM)) {
             throw new CommandException(CommandException.FAILED, nothing(asked));
         }
-        return found.isEmpty() ? List.of(new HeldGpus(node.get(), gpus, user(), null, null, "")) : found;
+        return found.isEmpty() ? List.of(new HeldGpus(node.get(), gpus, user(), null, null, "", false)) : found;
     }
 
     private String nothing(Optional<NodeView> asked) {

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param unused since when the user has run nothing there; empty if that is short
  * @param others who else uses these GPUs now; empty for nobody
  * @param job whether a program has taken the GPUs, as by Slurm. Those of {@code corelink run} are listed as jobs
+ * @param firm whether it is a firm one that has yet to start
  */
 public record ReservationLine(
         List<Integer> gpus,
@@ -33,7 +34,8 @@ public record ReservationLine(
         String purpose,
         String unused,
         String others,
-        boolean job) {
+        boolean job,
+        boolean firm) {
     public ReservationLine {
         gpus = List.copyOf(gpus);
     }
@@ -49,7 +51,8 @@ public record ReservationLine(
                         plan.purpose(),
                         "",
                         "",
-                        false));
+                        false,
+                        plan.isFirm()));
         return Stream.concat(current(node), plans).toList();
     }
 
@@ -64,7 +67,8 @@ public record ReservationLine(
                         each.purpose(),
                         each.unusedSince() == null ? "" : Quantity.time(each.unusedSince()),
                         others(node, each),
-                        each.job()));
+                        each.job(),
+                        false));
     }
 
     private static String others(NodeView node, Reservation reservation) {

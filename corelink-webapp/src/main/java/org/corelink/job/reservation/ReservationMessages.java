@@ -53,8 +53,10 @@ public record ReservationMessages(
             case DONE ->
                 request.isEnd()
                         ? "Released " + Reservation.names(request.gpus()) + " on " + host + "."
-                        : subject(request.gpus()) + " reserved for you" + period(booking.start(), end()) + "."
-                                + node.map(known -> warnings(known, booking)).orElse("");
+                        : subject(request.gpus()) + " reserved for you" + period(booking.start(), end())
+                                + (booking.isFirm() ? " (firm)." : ".")
+                                + node.map(known -> warnings(known, booking, now))
+                                        .orElse("");
             case TAKEN -> node.flatMap(this::holder).orElse(subject(request.gpus()) + " already reserved.");
             case UNKNOWN_GPU -> unknownGpu();
             case TOO_MANY ->
@@ -81,6 +83,12 @@ public record ReservationMessages(
             case NOTHING -> subject(request.gpus()) + " not reserved.";
             case FAILED -> host + " couldn't save the change. See CoreLink's log on that node for the cause.";
         };
+    }
+
+    static String noFirmSupport(NodeView node) {
+        return node.name()
+                + " doesn't offer firm reservations, so nothing was reserved. Its CoreLink is too old or runs with"
+                + " --people no. Upgrade it, or make an ordinary reservation.";
     }
 
     String needsEncryption() {
@@ -112,17 +120,18 @@ public record ReservationMessages(
     }
 
     /** What to know about a new reservation, with a space before it; may be empty. */
-    static String warnings(NodeView node, Booking booking) {
-        return otherUsers(node, booking)
+    static String warnings(NodeView node, Booking booking, Instant now) {
+        return otherUsers(node, booking, now)
                 + SlurmNode.warning(node, "reservation").map(text -> " " + text).orElse("");
     }
 
-    /** {@code "Still in use by ben."} with a space before it; empty if nobody else uses these GPUs. */
-    private static String otherUsers(NodeView node, Booking booking) {
+    /** {@code "Still in use by ben."} with a space before it; empty if nobody else may still use these GPUs at the start. */
+    private static String otherUsers(NodeView node, Booking booking, Instant now) {
         ReservationRequest request = booking.request();
         String users = Row.of(node)
                 .filter(row ->
                         row.gpu() != null && request.gpus().contains(row.gpu().index()))
+                .filter(row -> booking.start() == null || !GpuPicker.jobsEndBefore(row, booking.start(), now))
                 .flatMap(row -> Stream.concat(row.users().stream(), row.jobOwners().stream()))
                 .filter(user -> !user.equals(request.user()))
                 .distinct()

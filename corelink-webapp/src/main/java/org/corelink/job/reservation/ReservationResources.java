@@ -31,10 +31,18 @@ public record ReservationResources(ReservationControl reservations) {
     public List<Route> routes() {
         return List.of(
                 Route.ofView(PATH, ReservationResources::all),
-                new Route(Set.of("POST"), PATH, Set.of("node", "gpus", "minutes", "until", "purpose"), JSON, call -> {
-                    String purpose = call.parameter("purpose").orElse("");
-                    return request(call, (user, gpus) -> booking(call, user, gpus, purpose));
-                }),
+                new Route(
+                        Set.of("POST"),
+                        PATH,
+                        Set.of("node", "gpus", "minutes", "until", "purpose", "firm"),
+                        JSON,
+                        call -> {
+                            String purpose = call.parameter("purpose").orElse("");
+                            return request(
+                                    call,
+                                    (user, gpus) ->
+                                            booking(call, user, gpus, purpose).withFirm(isFirm(call)));
+                        }),
                 new Route(
                         Set.of("DELETE"),
                         PATH,
@@ -57,6 +65,14 @@ public record ReservationResources(ReservationControl reservations) {
                 .map(until -> TypedRequest.parse(user, gpus, TypedPeriod.read(until, now, zone), purpose, now))
                 .orElseGet(() -> Booking.now(
                         TypedRequest.parse(user, gpus, call.parameter("minutes").orElse(""), purpose)));
+    }
+
+    private static boolean isFirm(Call call) {
+        String text = call.parameter("firm").orElse("false");
+        if (!text.matches("true|false")) {
+            throw new IllegalArgumentException("firm must be true or false");
+        }
+        return text.equals("true");
     }
 
     @FunctionalInterface
@@ -132,7 +148,8 @@ public record ReservationResources(ReservationControl reservations) {
                 .text("user", plan.user())
                 .text("from", plan.start())
                 .text("until", plan.end())
-                .text("purpose", plan.purpose());
+                .text("purpose", plan.purpose())
+                .flag("firm", plan.isFirm());
     }
 
     private record Planned(NodeView node, Plan plan) {}

@@ -27,7 +27,6 @@ import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.NodeSources.NodeSource;
 import org.corelink.node.label.RestartNotice;
-import org.corelink.node.reservation.Plan;
 import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationAnswer;
@@ -100,6 +99,7 @@ public final class ReservationService implements ReservationControl {
         this.data = data;
         book = new ReservationBook(data, jobs::allocations);
         plans = new PlanBook(data);
+        book.usePlans(plans::plans);
         exchange = new ReservationExchange(self, this::decide, publish);
     }
 
@@ -201,12 +201,24 @@ public final class ReservationService implements ReservationControl {
         };
     }
 
+    static boolean supportsFirm(NodeView node) {
+        return node.self()
+                || node.state().simulated()
+                || PlanReading.of(node.state()).supportsFirm();
+    }
+
     private boolean isEncrypted(Optional<NodeView> node) {
         return mode.get() != Mode.OPEN && node.filter(NodeView::unverified).isEmpty();
     }
 
     private Result send(NodeId id, Booking booking, String address, boolean isRoot, Function<Instant, String> time)
             throws InterruptedException {
+        Optional<NodeView> tooOld = view.get()
+                .node(id)
+                .filter(node -> booking.isFirm() && isEncrypted(Optional.of(node)) && !supportsFirm(node));
+        if (tooOld.isPresent()) {
+            return new Result(false, ReservationMessages.noFirmSupport(tooOld.get()));
+        }
         Optional<ReservationAnswer> answer =
                 id.equals(self) ? Optional.of(decide(booking, address, "", isRoot)) : simulation.apply(id, booking);
         boolean canAsk = isEncrypted(view.get().node(id));
@@ -245,6 +257,9 @@ public final class ReservationService implements ReservationControl {
                 .with("minutes", Integer.toString(request.minutes()))
                 .with("start", booking.start() == null ? "" : booking.start().toString())
                 .with("result", answer.name());
+        if (booking.isFirm()) {
+            event = event.with("firm", "yes");
+        }
         audit.record(console.isEmpty() ? event : event.with("console", console));
         publish.run();
         return answer;
@@ -260,9 +275,11 @@ public final class ReservationService implements ReservationControl {
             return ReservationAnswer.MAINTENANCE;
         }
         if (start != null) {
-            return request.isEnd()
+            ReservationAnswer answer = request.isEnd()
                     ? plans.cancel(request, start, isOperator)
-                    : plans.add(Plan.of(request, start), book.present(), book.ofUsers());
+                    : plans.add(booking.plan(), book.present(), book.ofUsers());
+            book.onPlansChanged();
+            return answer;
         }
         return !request.isEnd() && plans.excludes(request, Instant.now())
                 ? ReservationAnswer.TAKEN

@@ -155,6 +155,7 @@ public final class ReservationServlet extends FormServlet {
         }
         Instant now = Instant.now();
         ZoneRules zone = ReaderZone.of(request).getRules();
-        return TypedRequest.parse(user, gpus, TypedPeriod.read(until, now, zone), purpose, now);
+        return TypedRequest.parse(user, gpus, TypedPeriod.read(until, now, zone), purpose, now)
+                .withFirm(request.getParameter("firm") != null);
     }
 }

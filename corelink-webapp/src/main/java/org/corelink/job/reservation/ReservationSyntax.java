@@ -41,6 +41,10 @@ public final class ReservationSyntax {
             Option.value("--node", "NODE", "Only use this node. Other nodes need an encrypted cluster.");
     static final Option GPU = Option.value("--gpu", "INDEXES", "Exactly these GPUs, such as 0,2 or 0-3.");
     static final Option NOTE = Option.value("--note", "TEXT", "Tell others what it's for, in up to 40 characters.");
+    static final Option FIRM = Option.flag(
+            "--firm",
+            "With --from, make other users' jobs wait if they would run into it. A job without --time counts as 12"
+                    + " hours.");
     static final Option ALL = Option.flag("--all", "Release all your reservations.");
 
     public static final Option REASON = Option.value("--reason", "TEXT", "Tell everyone why, in up to 32 characters.");
@@ -122,11 +126,11 @@ public final class ReservationSyntax {
                 + " your reserved GPUs first, and never gives them to anyone else. Exits with 6 if no node has that"
                 + " many GPUs, and with 7 if too few are free.",
             new Operands("N", false, "Same as -n N."),
-            List.of(COUNT, UNTIL, FOR, FROM, NODE, GPU, SEARCH, NOTE, JSON),
+            List.of(COUNT, UNTIL, FOR, FROM, FIRM, NODE, GPU, SEARCH, NOTE, JSON),
             List.of(
                     "corelink reserve -n 2 --until 18:00",
                     "corelink reserve --node ws3 --gpu 0,1 --for 2h --note 'paper deadline'",
-                    "corelink reserve -n 4 --search h100 --from 20:00 --until 8:00"));
+                    "corelink reserve -n 4 --search h100 --from 20:00 --until 8:00 --firm"));
 
     static final Option USER =
             Option.value("--user", "NAME", "Release all of this user's reservations, as an operator.");

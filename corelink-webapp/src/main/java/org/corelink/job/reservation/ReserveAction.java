@@ -10,15 +10,18 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.cluster.search.SearchContext;
+import org.corelink.job.RunPeriod;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.reservation.ReservationControl.Result;
 import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.gpu.Gpu;
+import org.corelink.node.reservation.Plan;
 import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.JsonFields;
@@ -97,6 +100,7 @@ final class ReserveAction {
                 ? List.of(asked)
                 : view.nodes().stream()
                         .filter(each -> desk.canReach(each) && !SlurmNode.isEngineOf(each))
+                        .filter(this::canHold)
                         .toList();
         NodeView node = picker.candidates(nodes, options.count()).stream()
                 .findFirst()
@@ -106,14 +110,19 @@ final class ReserveAction {
                 picker.pick(node, options.count()).stream().map(Gpu::index).toList());
     }
 
+    private boolean canHold(NodeView node) {
+        return !picker.booking().isFirm() || ReservationService.supportsFirm(node);
+    }
+
     private Booking booking(List<Integer> gpus) throws CommandException {
         try {
             return TypedRequest.parse(
-                    request.caller().person(),
-                    gpus.stream().map(String::valueOf).collect(Collectors.joining(",")),
-                    options.period(),
-                    options.note(),
-                    time.now());
+                            request.caller().person(),
+                            gpus.stream().map(String::valueOf).collect(Collectors.joining(",")),
+                            options.period(),
+                            options.note(),
+                            time.now())
+                    .withFirm(options.firm());
         } catch (IllegalArgumentException e) {
             throw CommandException.usage(e.getMessage() + ".");
         }
@@ -123,9 +132,12 @@ final class ReserveAction {
         Booking booking = booking(gpus);
         Result result = desk.submit(node, booking, request.caller().isRoot(), time);
         if (!result.isDone()) {
-            throw new CommandException(CommandException.FAILED, result.text() + freeInstead(node, gpus));
+            throw new CommandException(
+                    CommandException.FAILED, result.text() + (canHold(node) ? freeInstead(node, gpus) : ""));
         }
         desk.await(node, shown -> isShown(shown, booking));
+        NodeView updated = desk.view().node(node.id()).orElse(node);
+        boolean isFirm = booking.isFirm() || plans(updated, booking).anyMatch(Plan::isFirm);
         Instant end = Objects.requireNonNullElse(booking.start(), time.now())
                 .plus(Duration.ofMinutes(booking.request().minutes()))
                 .truncatedTo(ChronoUnit.SECONDS);
@@ -135,11 +147,35 @@ final class ReserveAction {
                 booking.request().user(),
                 booking.start(),
                 end,
-                booking.request().purpose());
+                booking.request().purpose(),
+                isFirm);
         return new LocalReply(
                 0,
                 options.json() ? json(held) : text(held),
-                ReservationMessages.warnings(node, booking).strip());
+                (ReservationMessages.warnings(updated, booking, time.now()).strip() + "\n" + noteOnFirm(held, booking))
+                        .strip());
+    }
+
+    private String noteOnFirm(HeldGpus held, Booking booking) {
+        if (held.start() == null) {
+            return options.firm()
+                    ? "--firm changes nothing without --from. Other users' jobs never start on GPUs that are reserved"
+                            + " now."
+                    : "";
+        }
+        if (held.isFirm() || !ReservationService.supportsFirm(held.node())) {
+            return "";
+        }
+        return "Other users' jobs can still start on these GPUs and run into your reservation. To make them wait:"
+                + " corelink reserve "
+                + held.options() + " --from " + held.start() + " --for "
+                + RunPeriod.option(Duration.ofMinutes(booking.request().minutes())) + " --firm";
+    }
+
+    private static Stream<Plan> plans(NodeView node, Booking booking) {
+        return PlanReading.of(node.state()).plans().stream()
+                .filter(plan -> plan.gpus().equals(booking.request().gpus())
+                        && plan.start().equals(booking.start()));
     }
 
     private static boolean isShown(NodeView node, Booking booking) {
@@ -148,9 +184,7 @@ final class ReserveAction {
                 ? gpus.stream()
                         .allMatch(gpu ->
                                 node.state().host().reservations().of(gpu).isPresent())
-                : PlanReading.of(node.state()).plans().stream()
-                        .anyMatch(
-                                plan -> plan.gpus().equals(gpus) && plan.start().equals(booking.start()));
+                : plans(node, booking).anyMatch(plan -> plan.isFirm() || !booking.isFirm());
     }
 
     /** Other GPUs of the node that would do, after the named ones were refused. */
@@ -245,8 +279,9 @@ final class ReserveAction {
 
     private Optional<String> alternative(NodeView closest, int free, boolean exists) {
         int count = options.count();
-        Optional<NodeView> other =
-                picker.candidates(view.nodes(), count).stream().min(Comparator.comparing(node -> !desk.canReach(node)));
+        Optional<NodeView> other = picker.candidates(view.nodes(), count).stream()
+                .filter(node -> canHold(node) || !desk.canReach(node))
+                .min(Comparator.comparing(node -> !desk.canReach(node)));
         if (other.isPresent()) {
             NodeView node = other.get();
             return Optional.of(node.name() + " has " + picker.available(node).size() + " free. "

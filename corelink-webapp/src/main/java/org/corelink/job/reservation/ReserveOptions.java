@@ -31,6 +31,7 @@ record ReserveOptions(
         String search,
         TypedPeriod period,
         String note,
+        boolean firm,
         boolean json) {
 
     private static final String EXAMPLE = "corelink reserve -n 2 --until 18:00";
@@ -52,6 +53,7 @@ record ReserveOptions(
                 arguments.get(SEARCH).orElse(""),
                 period(arguments, now, zone),
                 arguments.get(NOTE).orElse(""),
+                arguments.has(ReservationSyntax.FIRM),
                 arguments.has(JSON));
     }
 

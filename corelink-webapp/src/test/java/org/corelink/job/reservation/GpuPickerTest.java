@@ -19,6 +19,8 @@ import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.reservation.ReservationRequest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class GpuPickerTest {
     private static final Instant NOW = Instant.parse("2026-12-21T13:00:00Z");
@@ -50,6 +52,18 @@ class GpuPickerTest {
     void laterStartTakesBusyGpusLastAndNoReservedOrFaultyOne() {
         assertThat(picker(TOMORROW).available(node())).extracting(Gpu::index).containsExactly(4, 1, 0);
         assertThat(picker(TOMORROW).pick(node(), 2)).extracting(Gpu::index).containsExactlyInAnyOrder(1, 4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 4320, false", "1, 122, false", "1, 121, true", "0, 4320, true"})
+    void warningIsOnlyAboutJobsThatMayStillRunAtTheStart(int gpu, int inMinutes, boolean warns) {
+        Reservation job = new Reservation(List.of(gpu), "ben", null, "a", null, true);
+        NodeView node =
+                Views.saying(node(), node().state().with(new ReservationReading(List.of(job), null, List.of())));
+        Booking booking = new Booking(
+                new ReservationRequest(List.of(gpu), "anna", 60, ""), NOW.plus(Duration.ofMinutes(inMinutes)));
+        assertThat(ReservationMessages.warnings(node, booking, NOW).contains("Still in use by"))
+                .isEqualTo(warns);
     }
 
     @Test

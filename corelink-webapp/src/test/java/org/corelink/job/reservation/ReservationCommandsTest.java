@@ -183,6 +183,23 @@ class ReservationCommandsTest {
     }
 
     @Test
+    void ordinaryReservationNamesTheCommandThatMakesItFirm() throws InterruptedException {
+        String note = run("anna", "reserve --from tomorrow 20:00 --for 90m --note demo")
+                .error();
+        LocalReply firm = run("anna", note.substring(note.indexOf("reserve --")));
+        assertThat(firm.output()).containsPattern("20:00 until .*21:30, firm");
+        assertThat(firm.error()).isEmpty();
+        assertThat(run("anna", "reserve --gpu 0 --from tomorrow 20:00 --for 2h --json")
+                        .output())
+                .contains("\"firm\":true");
+        assertThat(service.book().plans())
+                .singleElement()
+                .matches(plan -> plan.isFirm() && plan.purpose().equals("demo"));
+        assertThat(run("anna", "reserve --for 1h").error()).isEmpty();
+        assertThat(run("anna", "reserve --for 1h --firm").error()).startsWith("--firm changes nothing without --from.");
+    }
+
+    @Test
     void gpusThatAreBookedLaterAreAvoided() throws InterruptedException {
         run("ben", "reserve --gpu 0 --from tomorrow 20:00 --for 2h");
         assertThat(run("anna", "reserve --for 3d").output()).startsWith("Reserved GPU 1 ");

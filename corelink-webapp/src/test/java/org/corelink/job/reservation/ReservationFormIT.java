@@ -39,6 +39,12 @@ class ReservationFormIT extends SharedConsole {
         assertAnswer(reading(self, token, "tomorrow 20:00-8:00"), ", 12 h", 200);
         assertAnswer(post(self, token, "until", "tomorrow 20:00-8:00"), "is reserved for you from", 200);
         eventually(() -> assertThat(client.get("api/v1/reservations").body()).contains("\"planned\":[{"));
+        assertThat(client.get("api/v1/reservations").body()).contains("\"firm\":false");
+        Map<String, String> firm =
+                Map.of("token", token, "node", self, "gpu", "0", "until", "tomorrow 20:00-8:00", "firm", "yes");
+        assertAnswer(client.post("reserve", firm, "Accept", "text/plain"), "(firm).", 200);
+        eventually(() -> assertThat(client.get("api/v1/jobs").body()).contains("\"firm\":true"));
+        assertThat(client.get("nodes/" + self).body()).contains(">firm</strong>");
         String start = find(
                 "hidden\" name=\"from\" value=\"([^\"]+)\"",
                 client.get("nodes/" + self).body());

@@ -53,6 +53,14 @@ class ReservationIT {
                     PATH, Map.of("node", "alpha", "gpus", "0", "minutes", "60"), "Authorization", password());
         }
 
+        HttpResponse<String> reserveFirmly() throws IOException, InterruptedException {
+            return client.post(
+                    PATH,
+                    Map.of("node", "alpha", "gpus", "0", "until", "tomorrow 20:00-8:00", "firm", "true"),
+                    "Authorization",
+                    password());
+        }
+
         HttpResponse<String> end() throws IOException, InterruptedException {
             return client.send(HttpRequest.newBuilder(client.uri(PATH + "?node=alpha&gpus=0"))
                     .header("Authorization", password())
@@ -91,10 +99,12 @@ class ReservationIT {
                     assertThat(winner.end().statusCode()).isEqualTo(200);
                 }
                 Person winner = race(anna, ben);
+                assertThat(anna.reserveFirmly().body()).contains("(firm)");
                 alpha.kill();
                 alpha.start();
                 winner.awaitReservationOf(winner.account.name());
                 assertThat(alpha.asks(PATH).body()).contains(winner.account.name());
+                eventually(() -> assertThat(alpha.asks(PATH).body()).contains("\"firm\":true"));
             }
             String audit = Files.readString(folder.resolve("alpha/data/audit.log"));
             assertThat(audit).contains("corelink-audit reservation address=-", "console=", "result=\"TAKEN\"");

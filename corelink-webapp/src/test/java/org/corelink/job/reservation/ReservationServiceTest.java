@@ -3,6 +3,7 @@ package org.corelink.job.reservation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,17 @@ class ReservationServiceTest {
                         .text())
                 .isEqualTo("Released GPU 1 on ws7.");
         assertThat(service.reading().reservations()).isEmpty();
+    }
+
+    @Test
+    void nodeOfAnEarlierReleaseIsNotAskedForAFirmReservation() {
+        Booking firm = new Booking(
+                new ReservationRequest(List.of(0), "anna", 60, ""),
+                Instant.now().plusSeconds(600),
+                true);
+        Result result = service(Mode.SEALED).request(view.nodes().getLast().id(), firm, "");
+        assertThat(result.isDone()).isFalse();
+        assertThat(result.text()).startsWith("ws8 doesn't offer firm reservations, so nothing was reserved.");
     }
 
     @Test
