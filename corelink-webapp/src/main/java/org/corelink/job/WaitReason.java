@@ -96,10 +96,20 @@ public record WaitReason(
                 + clock.apply(until) + ".";
     }
 
+    /** The limit that would fit before a firm reservation, after a space; empty if none would. */
+    public String describeFit(Instant now) {
+        return fittingLimit(now)
+                .map(limit -> " It would fit with --time " + limit + ".")
+                .orElse("");
+    }
+
+    private Optional<String> fittingLimit(Instant now) {
+        return Optional.ofNullable(from).flatMap(start -> RunPeriod.fittingLimit(now, start));
+    }
+
     /** How these jobs can start before a firm reservation, after a space; empty if they can't. */
     public String advice(String ids, Instant now) {
-        return Optional.ofNullable(from)
-                .flatMap(start -> RunPeriod.fittingLimit(now, start))
+        return fittingLimit(now)
                 .map(limit -> " To fit before it: corelink edit " + ids + " --time " + limit)
                 .orElse("");
     }

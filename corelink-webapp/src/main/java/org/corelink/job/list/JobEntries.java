@@ -255,18 +255,13 @@ public final class JobEntries {
                 status.job()
                         .waitReason()
                         .filter(reason -> isWorthShowing(reason, pauses))
-                        .map(reason -> status.job().describeWait() + advice(status.job(), reason))
+                        .map(reason -> status.job().describeWait() + reason.describeFit(now))
                         .orElseGet(() -> paused(status.job(), pauses));
             case RUNNING -> progress(status, now).orElse(usage.hasCause() ? usage.diagnosis() : "");
             case STALLED -> cause.orElse("");
             case UNKNOWN -> status.unknownReason();
             case FAILED, FINISHED, STOPPED -> status.isResultUnknown() ? "" : "Result: " + status.resultText() + ".";
         };
-    }
-
-    private String advice(Job job, WaitReason reason) {
-        JobPart part = job.parts().getFirst();
-        return reason.advice(part.host() + "/" + part.record().number(), now);
     }
 
     /** Waiting for other jobs goes without saying, and a known pause has its own text. */

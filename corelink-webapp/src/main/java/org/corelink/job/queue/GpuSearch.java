@@ -11,11 +11,14 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Row;
 import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.SearchContext;
+import org.corelink.job.RunPeriod;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.GpuMetric;
 import org.corelink.node.gpu.host.GpuVendor;
+import org.corelink.node.reservation.Plan;
+import org.corelink.node.reservation.PlanReading;
 import org.corelink.shared.Impure;
 
 /** Chooses GPUs of this node by a search. */
@@ -63,6 +66,16 @@ public record GpuSearch(Query query, String user, Supplier<ClusterView> view) im
     /** How many free GPUs of a node match, and can be used together. */
     public long free(NodeView node) {
         return together(node.state().gpus(), gpu -> node.isFree(gpu) && matches(node, gpu));
+    }
+
+    /** The same without those that a firm reservation keeps from a job. */
+    public long free(NodeView node, RunPeriod job) {
+        List<Plan> plans = PlanReading.of(node.state()).plans();
+        return together(
+                node.state().gpus(),
+                gpu -> node.isFree(gpu)
+                        && matches(node, gpu)
+                        && job.blocker(plans, gpu.index()).isEmpty());
     }
 
     private static long together(List<Gpu> gpus, Predicate<Gpu> isSuitable) {

@@ -120,7 +120,7 @@ record BatchService(SubmitService submissions, QueueServer queue, Admission admi
             long last = Objects.requireNonNull(replies.get(places.getLast()))
                     .numbers()
                     .getFirst();
-            submissions.sendReservationNote(first, last, true, connection);
+            submissions.sendReservationNote(first, last, connection);
         }
         connection.send(SubmitService.acceptance(choice.runner().client.process() == null) + "all");
     }

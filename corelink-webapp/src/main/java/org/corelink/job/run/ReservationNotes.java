@@ -33,18 +33,17 @@ record ReservationNotes(List<Plan> plans, TerminalTime time, boolean showsNames)
         return RunPeriod.of(user, time.now(), limit)
                 .firstConflict(Plan.firm(plans), gpus)
                 .map(plan -> describe(plan) + " This job would run into that firm reservation."
-                        + RunPeriod.fittingLimit(time.now(), plan.start())
-                                .map(fitting -> " It would fit with --time " + fitting + ".")
-                                .orElse(""))
+                        + WaitReason.of(plan).describeFit(time.now()))
                 .orElse("");
     }
 
     /** {@code ids} names the job, or all that wait with it, for {@code corelink edit}. */
-    String waiting(@Nullable WaitReason reason, String ids) {
+    String waiting(@Nullable WaitReason reason, @Nullable Duration limit, String ids) {
         return Optional.ofNullable(reason)
                 .filter(WaitReason::isFirmReservation)
-                .map(firm -> firm.describePeriod(time::format) + " "
-                        + firm.withUser(name(firm.user())).describe() + firm.advice(ids, time.now()))
+                .map(firm -> firm.withUser(name(firm.user())).describe() + " " + firm.describePeriod(time::format)
+                        + (limit == null ? " A job without --time counts as 12 hours." : "")
+                        + firm.advice(ids, time.now()))
                 .orElse("");
     }
 

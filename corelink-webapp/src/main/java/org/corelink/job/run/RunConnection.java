@@ -85,7 +85,8 @@ final class RunConnection {
         delay = nextDelay;
         if (reason.isFirmReservation() && !reason.equals(reportedFirm)) {
             reportedFirm = reason;
-            say(List.of(messages.notes(question.zone(), showsNames).waiting(reason, messages.id(number))));
+            say(List.of(messages.notes(question.zone(), showsNames)
+                    .waiting(reason, question.options().timeLimit(), messages.id(number))));
         }
     }
 

@@ -34,8 +34,6 @@ import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
 import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.node.linux.Uptime;
-import org.corelink.node.reservation.Plan;
-import org.corelink.node.reservation.PlanReading;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.reservation.ReservationReading;
 import org.corelink.shared.Impure;
@@ -174,19 +172,10 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view, Bool
         RunPeriod period =
                 RunPeriod.of(search.user(), Instant.now(), question.options().timeLimit());
         return view.get().nodes().stream()
-                .filter(node -> !node.self() && !node.state().simulated() && search.free(node) >= count)
-                .filter(node -> search.free(node) - countFreeButBlocked(node, period) >= count)
+                .filter(node -> !node.self() && !node.state().simulated() && search.free(node, period) >= count)
                 .max(Comparator.comparingLong(search::free))
                 .map(node -> node.name() + " has " + search.free(node) + " free. " + howToUse(node, count))
                 .orElseGet(() -> ReservationMessages.asleep(view.get(), count, search));
-    }
-
-    private static long countFreeButBlocked(NodeView node, RunPeriod period) {
-        List<Plan> plans = PlanReading.of(node.state()).plans();
-        return node.state().gpus().stream()
-                .filter(gpu ->
-                        node.isFree(gpu) && period.blocker(plans, gpu.index()).isPresent())
-                .count();
     }
 
     /** Only a node that shares its records is known to take {@code --node}. */

@@ -11,6 +11,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.job.JobLabels;
+import org.corelink.job.RunPeriod;
 import org.corelink.job.cluster.GpuPause;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.queue.GpuSearch;
@@ -35,14 +36,15 @@ public final class StrandedJobs {
         for (JobPart job : queued) {
             JobLabels labels = job.record().labels();
             String text = labels.stored() == null ? null : labels.stored().search();
+            RunPeriod period = RunPeriod.of(labels.user(), now, labels.options().timeLimit());
             if (text != null
-                    && seen.add(
-                            List.of(job.node(), text, labels.requestedGpus(), pauses.isEmpty() ? "" : labels.sweep()))
+                    && seen.add(List.of(
+                            job.node(), text, labels.requestedGpus(), period, pauses.isEmpty() ? "" : labels.sweep()))
                     && Query.parse(text) instanceof QueryResult.Understood(Query query)) {
                 GpuSearch search = new GpuSearch(query, labels.user(), () -> view);
                 Optional<NodeView> free = idle.stream()
                         .filter(node -> !node.id().equals(job.node())
-                                && search.free(node)
+                                && search.free(node, period)
                                                 - Placement.paused(pauses, node, search, labels.sweep(), now)
                                                         .size()
                                         >= labels.requestedGpus())

@@ -96,7 +96,7 @@ record SubmitService(
         long number = reply.numbers().getFirst();
         var _ = Admission.await(START_TIMEOUT, () -> !isQueued(number) || !queue.thread.isStarting(number));
         sendNotes(job, choice, outdated.get(), isQueued(number), connection);
-        sendReservationNote(job, number, false, connection);
+        sendReservationNote(job, number, connection);
         connection.send(acceptance(choice.runner().client.process() == null) + messages.id(number));
     }
 
@@ -201,8 +201,8 @@ record SubmitService(
         }
     }
 
-    /** Names the future reservation that the stored job with this number waits for, or may run into. It stands for all jobs of a batch. */
-    void sendReservationNote(Submission job, long number, boolean isBatch, LocalConnection connection)
+    /** Names the future reservation that the stored job with this number waits for, or may run into. The note is the same for all jobs of a grid, so the client prints it once. */
+    void sendReservationNote(Submission job, long number, LocalConnection connection)
             throws IOException, InterruptedException {
         RunMessages messages = admission.messages();
         JobRecord record = records.find(number);
@@ -210,12 +210,15 @@ record SubmitService(
             return;
         }
         ReservationNotes notes = messages.notes(job.question.zone(), admission.mayView(job.request));
-        String id = messages.id(number);
-        String note = notes.waiting(
-                record.findings().waiting(), isBatch ? "$(corelink jobs -q queued sweep:" + id + ")" : id);
+        boolean isOfGrid = SweepIds.isOfGrid(job.sweep);
+        Duration limit = record.labels().options().timeLimit();
+        String ids = isOfGrid
+                ? "$(corelink jobs -q queued node:" + messages.self().name() + " sweep:" + job.sweep + " | paste -sd,)"
+                : messages.id(number);
+        String note = notes.waiting(record.findings().waiting(), limit, ids);
         if (note.isEmpty()) {
-            List<Integer> gpus = isBatch || record.isQueued() ? messages.matching(job.search) : record.givenGpus();
-            note = notes.warning(job.request.user(), record.labels().options().timeLimit(), gpus);
+            List<Integer> gpus = isOfGrid || record.isQueued() ? messages.matching(job.search) : record.givenGpus();
+            note = notes.warning(job.request.user(), limit, gpus);
         }
         say(connection, List.of(note));
     }

@@ -149,17 +149,19 @@ class SmallLabIT {
         assertThat(cell(browser, 9, "when")).startsWith("reserved for " + account.name() + " from");
     }
 
-    private static void reserveBusyGpuForTomorrow(TestBrowser browser) {
+    private static void reserveBusyGpuForTomorrow(TestBrowser browser) throws IOException {
         browser.all(".node-header .reserve").get(1).click();
         assertThat(browser.texts("#reserve fieldset label")).containsExactly("GPU 0 free", "GPU 1 root");
         browser.click("#reserve [name=gpu][value='1']");
         browser.find("#reserve [name=until]").sendKeys("tomorrow 9:00 to tomorrow 18:00");
         browser.await(
                 "nine hours", () -> browser.find("#reserve output").getText().endsWith(", 9 h"));
+        browser.click("#reserve [name=firm]");
+        browser.picture(PICTURES.resolve("reserve-firm.png"));
         browser.click("#reserve [type=submit]");
         browser.await("the warning", () -> browser.find("#reserved").getText().contains("Still in use by root"));
         browser.click("#reserved .close");
-        browser.await("its start", () -> cell(browser, 9, "when").matches(".* min, reserved for .*09:00"));
+        browser.await("its start", () -> cell(browser, 9, "when").matches(".* min, reserved for .*09:00 \\(firm\\)"));
     }
 
     private static void checkLooks(TestBrowser browser, String name) throws IOException {
