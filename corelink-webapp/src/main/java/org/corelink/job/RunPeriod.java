@@ -21,7 +21,7 @@ public record RunPeriod(String user, Instant start, Instant end) {
     /** An advised limit still fits if the job starts this much later. */
     private static final Duration ADVICE_MARGIN = Duration.ofMinutes(5);
 
-    /** @param limit how much longer the job may run; null without a limit */
+    /** {@code limit} is how much longer the job may run, or null without a limit. */
     public static RunPeriod of(String user, Instant start, @Nullable Duration limit) {
         return new RunPeriod(user, start, limit == null ? start.plus(WITHOUT_LIMIT) : latestEnd(start, limit));
     }

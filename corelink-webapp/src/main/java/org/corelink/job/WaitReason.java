@@ -107,10 +107,10 @@ public record WaitReason(
         return Optional.ofNullable(from).flatMap(start -> RunPeriod.fittingLimit(now, start));
     }
 
-    /** How these jobs can start before a firm reservation, after a space; empty if they can't. */
-    public String advice(String ids, Instant now) {
+    /** Completes a {@code corelink edit} command so that its jobs fit before a firm reservation. It starts with a space, and is empty if they can't. */
+    public String advice(String edit, Instant now) {
         return fittingLimit(now)
-                .map(limit -> " To fit before it: corelink edit " + ids + " --time " + limit)
+                .map(limit -> " To fit before it: " + edit + " --time " + limit)
                 .orElse("");
     }
 }

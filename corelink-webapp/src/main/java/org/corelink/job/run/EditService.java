@@ -61,7 +61,7 @@ record EditService(QueueServer queue, JobRecorder recorder) {
         if (reason != null && reason.isFirmReservation()) {
             connection.send(
                     QueueProtocol.line("say " + id + " stays queued, because it would run into a firm reservation."
-                            + reason.advice(id, Instant.now())));
+                            + reason.advice("corelink edit " + id, Instant.now())));
         }
     }
 

@@ -37,13 +37,13 @@ record ReservationNotes(List<Plan> plans, TerminalTime time, boolean showsNames)
                 .orElse("");
     }
 
-    /** {@code ids} names the job, or all that wait with it, for {@code corelink edit}. */
-    String waiting(@Nullable WaitReason reason, @Nullable Duration limit, String ids) {
+    /** {@code edit} is the command that changes the job, or all that wait with it. */
+    String waiting(@Nullable WaitReason reason, @Nullable Duration limit, String edit) {
         return Optional.ofNullable(reason)
                 .filter(WaitReason::isFirmReservation)
                 .map(firm -> firm.withUser(name(firm.user())).describe() + " " + firm.describePeriod(time::format)
                         + (limit == null ? " A job without --time counts as 12 hours." : "")
-                        + firm.advice(ids, time.now()))
+                        + firm.advice(edit, time.now()))
                 .orElse("");
     }
 

@@ -86,7 +86,7 @@ final class RunConnection {
         if (reason.isFirmReservation() && !reason.equals(reportedFirm)) {
             reportedFirm = reason;
             say(List.of(messages.notes(question.zone(), showsNames)
-                    .waiting(reason, question.options().timeLimit(), messages.id(number))));
+                    .waiting(reason, question.options().timeLimit(), "corelink edit " + messages.id(number))));
         }
     }
 

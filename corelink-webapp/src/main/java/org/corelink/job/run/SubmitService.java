@@ -212,10 +212,12 @@ record SubmitService(
         ReservationNotes notes = messages.notes(job.question.zone(), admission.mayView(job.request));
         boolean isOfGrid = SweepIds.isOfGrid(job.sweep);
         Duration limit = record.labels().options().timeLimit();
-        String ids = isOfGrid
-                ? "$(corelink jobs -q queued node:" + messages.self().name() + " sweep:" + job.sweep + " | paste -sd,)"
-                : messages.id(number);
-        String note = notes.waiting(record.findings().waiting(), limit, ids);
+        // One command takes a limited number of IDs.
+        String edit = isOfGrid
+                ? "corelink jobs -q queued node:" + messages.self().name() + " sweep:" + job.sweep
+                        + " | xargs -rn 20 corelink edit"
+                : "corelink edit " + messages.id(number);
+        String note = notes.waiting(record.findings().waiting(), limit, edit);
         if (note.isEmpty()) {
             List<Integer> gpus = isOfGrid || record.isQueued() ? messages.matching(job.search) : record.givenGpus();
             note = notes.warning(job.request.user(), limit, gpus);

@@ -169,7 +169,8 @@ class FirmReservationTest {
         queue.restart(List.of());
         queue.on(new QueueEvent.Contact(QueueClient.runner('b', null), QueueClient.Presence.CONNECTED, ""));
         assertThat(reason(job)).isEqualTo(WaitReason.of(deadline));
-        assertThat(reason(job).advice("1", now())).isEqualTo(" To fit before it: corelink edit 1 --time 37m");
+        assertThat(reason(job).advice("corelink edit 1", now()))
+                .isEqualTo(" To fit before it: corelink edit 1 --time 37m");
 
         pass(Duration.ofMinutes(5));
         queue.on(new QueueEvent.Edit(0, job, JobChange.parse(0, "37m")));
@@ -180,7 +181,7 @@ class FirmReservationTest {
     @ParameterizedTest
     @CsvSource({"7,", "8, 1m", "66, 59m", "67, 1h", "105, 1h30m", "4327, 72h"})
     void adviceLeavesTimeToPasteIt(int inMinutes, String limit) {
-        assertThat(WaitReason.of(reserve(0, inMinutes, true)).advice("1", now()))
+        assertThat(WaitReason.of(reserve(0, inMinutes, true)).advice("corelink edit 1", now()))
                 .isEqualTo(limit == null ? "" : " To fit before it: corelink edit 1 --time " + limit);
     }
 }
