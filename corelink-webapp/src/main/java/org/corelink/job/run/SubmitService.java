@@ -96,6 +96,7 @@ record SubmitService(
         long number = reply.numbers().getFirst();
         var _ = Admission.await(START_TIMEOUT, () -> !isQueued(number) || !queue.thread.isStarting(number));
         sendNotes(job, choice, outdated.get(), isQueued(number), connection);
+        sendReservationNote(job, number, connection);
         connection.send(acceptance(choice.runner().client.process() == null) + messages.id(number));
     }
 
@@ -198,6 +199,30 @@ record SubmitService(
                             .map(pause -> pause.explain(new TerminalTime(Instant.now(), job.question.zone())::format))
                             .toList());
         }
+    }
+
+    /** Names the future reservation that the stored job with this number waits for, or may run into. The note is the same for all jobs of a grid, so the client prints it once. */
+    void sendReservationNote(Submission job, long number, LocalConnection connection)
+            throws IOException, InterruptedException {
+        RunMessages messages = admission.messages();
+        JobRecord record = records.find(number);
+        if (record == null || messages.book().plans().isEmpty()) {
+            return;
+        }
+        ReservationNotes notes = messages.notes(job.question.zone(), admission.mayView(job.request));
+        boolean isOfGrid = SweepIds.isOfGrid(job.sweep);
+        Duration limit = record.labels().options().timeLimit();
+        // One command takes a limited number of IDs.
+        String edit = isOfGrid
+                ? "corelink jobs -q queued node:" + messages.self().name() + " sweep:" + job.sweep
+                        + " | xargs -rn 20 corelink edit"
+                : "corelink edit " + messages.id(number);
+        String note = notes.waiting(record.findings().waiting(), limit, edit);
+        if (note.isEmpty()) {
+            List<Integer> gpus = isOfGrid || record.isQueued() ? messages.matching(job.search) : record.givenGpus();
+            note = notes.warning(job.request.user(), limit, gpus);
+        }
+        say(connection, List.of(note));
     }
 
     private void repeatResponse(Reply reply, LocalConnection connection)
