@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
  * another user's future reservation if that overlaps this period. The queue, the choice of a node and all warnings use this one rule.
  */
 public record RunPeriod(String user, Instant start, Instant end) {
-    /** {@code GRACE_SECONDS} in {@code lib/job-limit}. */
-    private static final Duration GRACE = Duration.ofMinutes(2);
+    /** How long a job has after its SIGTERM, as {@code GRACE_SECONDS} in {@code lib/job-limit}. */
+    public static final Duration GRACE = Duration.ofMinutes(2);
 
     private static final Duration WITHOUT_LIMIT = Duration.ofHours(12);
 

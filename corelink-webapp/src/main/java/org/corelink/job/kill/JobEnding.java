@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.corelink.job.RunPeriod;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
@@ -14,8 +15,6 @@ import org.corelink.shared.Impure;
  */
 @Impure
 final class JobEnding {
-    static final Duration GRACE = Duration.ofMinutes(2);
-
     private static final Duration TURN = Duration.ofMillis(500);
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -27,7 +26,7 @@ final class JobEnding {
     private final KillPlan plan;
     private final SignalOrder order;
     private final EndingRule rule;
-    private final long deadline = System.nanoTime() + GRACE.toNanos();
+    private final long deadline = System.nanoTime() + RunPeriod.GRACE.toNanos();
 
     /** Call it just before the first processes get their signal. */
     JobEnding(KillPlan plan, SignalOrder order) {

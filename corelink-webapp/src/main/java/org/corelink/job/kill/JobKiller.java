@@ -23,6 +23,7 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
 import org.corelink.gossip.NodeId;
+import org.corelink.job.RunPeriod;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
@@ -321,7 +322,7 @@ public final class JobKiller {
             if (!isForced && !processes.isEmpty()) {
                 Bounds bounds = plan.bounds();
                 steps.signalLater(
-                        JobEnding.GRACE,
+                        RunPeriod.GRACE,
                         order.trainings(),
                         order.later(),
                         order.first(),

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.corelink.job.RunPeriod;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
@@ -36,7 +37,7 @@ final class SentSigterms {
             }
             Duration age = Duration.ofNanos(nowNanos - sent.nanos);
             boolean isCleaningUp = plan.workers().isEmpty() && !sent.processes.containsAll(plan.processes());
-            if (age.compareTo(JobEnding.GRACE) <= 0 || (hasExpired && isCleaningUp)) {
+            if (age.compareTo(RunPeriod.GRACE) <= 0 || (hasExpired && isCleaningUp)) {
                 return Optional.of(age);
             }
         }
