@@ -13,12 +13,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.assertj.core.api.SoftAssertions;
 import org.corelink.host.release.Shell;
+import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.ProcessTable;
 
 /** Runs the jobs of {@code endings/trees.txt} side by side, each in its own directory, and ends them all in one way. */
@@ -82,12 +84,16 @@ final class ProcessTrees {
             return lines.stream().map(line -> line.split(" ", -1)).toList();
         }
 
-        /** Its supervisor stays until it has reached the server. */
-        boolean isOver() {
+        /** Without its supervisor, which stays until it has reached the server. */
+        List<LinuxProcess> processes() {
             return ProcessTable.OF_HOST.scan().stream()
                     .filter(process -> !process.name().startsWith("corelink"))
-                    .flatMap(process -> process.workingDirectory().stream())
-                    .noneMatch(directory::equals);
+                    .filter(process -> process.workingDirectory().equals(Optional.of(directory)))
+                    .toList();
+        }
+
+        boolean isOver() {
+            return processes().isEmpty();
         }
     }
 
@@ -162,6 +168,10 @@ final class ProcessTrees {
         for (Job job : jobs) {
             outcomes.put(job.tree, outcome(job, over.contains(job)));
         }
+        // An earlier release can't kill all that it has left running.
+        jobs.stream()
+                .flatMap(job -> job.processes().stream())
+                .forEach(process -> ProcessHandle.of(process.pid()).ifPresent(ProcessHandle::destroyForcibly));
         node.killAllJobs();
         return outcomes;
     }
