@@ -138,17 +138,35 @@ public record JobsAction(
                 .filter(entry -> entry.queue() != null && entry.isOf(user))
                 .flatMap(entry -> Stream.ofNullable(entry.status()))
                 .map(status -> status.job().parts().getFirst())
-                .filter(part -> !part.isOnlyInSlurm())
+                .filter(part -> !part.isOnlyInSlurm() && !isOnOfflineNode(part))
                 .toList();
         List<GpuPause> pauses = jobs.tracker().pauses();
-        return Stream.concat(
+        return Stream.of(
+                        offlineNotes(list),
                         pauses.stream()
                                 .filter(pause -> pause.user().equals(user) && pause.isActive(jobs.now()))
                                 .limit(MAX_PAUSES)
                                 .map(pause -> pause.explain(new TerminalTime(jobs.now(), terminal.zone())::format)),
                         StrandedJobs.advice(queued, pauses, jobs.view(), jobs.now()).stream())
+                .flatMap(lines -> lines)
                 .map(StyledLine::printable)
                 .collect(Collectors.joining("\n"));
+    }
+
+    /** Such a node may have taken more of the caller's jobs than it has reported. */
+    private Stream<String> offlineNotes(JobList list) {
+        return list.entries().stream()
+                .filter(entry -> entry.isOf(jobs.caller().user()))
+                .flatMap(entry -> Stream.ofNullable(entry.status()))
+                .flatMap(status -> status.job().parts().stream())
+                .filter(part -> !part.record().isOver() && isOnOfflineNode(part))
+                .map(JobPart::host)
+                .distinct()
+                .map(host -> "Note: " + host + " isn't online, so your jobs there may be missing or out of date.");
+    }
+
+    private boolean isOnOfflineNode(JobPart part) {
+        return jobs.view().node(part.node()).filter(node -> !node.isAlive()).isPresent();
     }
 
     /** What the search means as an ID. A pod's name can look like one. */

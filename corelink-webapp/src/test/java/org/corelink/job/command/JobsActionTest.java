@@ -360,6 +360,26 @@ class JobsActionTest {
                 .doesNotContain("unknown");
     }
 
+    @ParameterizedTest
+    @CsvSource({"anna, offline, true", "anna, ws2, false", "ben, offline, false"})
+    void jobsSaysThatANodeWithTheCallersJobsIsNotOnline(String user, String node, boolean isSaid) throws Exception {
+        view = Views.view(
+                1, self, Views.node("ws2", 0), Views.with(Views.node("offline", 0), MemberState.DOWN, "silent"));
+        JobLookup lookup = lookup(user);
+        TestReplicas.restore(lookup.tracker(), new JobPart(new NodeId(node), node, queuedJob(), now, false));
+        var _ = lookup.tracker().look(view, new Moment(now, 1));
+
+        LocalReply reply = new JobsAction(
+                        lookup,
+                        CommandArguments.parse(TerminalSyntax.JOBS, List.of()),
+                        new ClientTerminal(OptionalInt.of(120), false, ZoneOffset.UTC.getRules()),
+                        _ -> "")
+                .run();
+
+        assertThat(reply.output()).contains(node + "/8");
+        assertThat(reply.error().contains(node + " isn't online")).isEqualTo(isSaid);
+    }
+
     @Test
     void waitGivesUpOnAJobWhoseNodeWasReinstalled(@TempDir Path data) throws Exception {
         assertThat(continueWait("former", "ws2", new ReportedResults(data), "former/8"))
