@@ -152,11 +152,10 @@ final class ReserveAction {
         return new LocalReply(
                 0,
                 options.json() ? json(held) : text(held),
-                (ReservationMessages.warnings(updated, booking, time.now()).strip() + "\n" + noteOnFirm(held, booking))
-                        .strip());
+                (ReservationMessages.warnings(updated, booking, time.now()).strip() + "\n" + noteOnFirm(held)).strip());
     }
 
-    private String noteOnFirm(HeldGpus held, Booking booking) {
+    private String noteOnFirm(HeldGpus held) {
         if (held.start() == null) {
             return options.firm()
                     ? "--firm changes nothing without --from. Other users' jobs never start on GPUs that are reserved"
@@ -166,10 +165,15 @@ final class ReserveAction {
         if (held.isFirm() || !ReservationService.supportsFirm(held.node())) {
             return "";
         }
-        return "Other users' jobs can still start on these GPUs and run into your reservation. To make them wait:"
-                + " corelink reserve "
-                + held.options() + " --from " + held.start() + " --for "
-                + RunPeriod.option(Duration.ofMinutes(booking.request().minutes())) + " --firm";
+        return "Other users' jobs can still start on these GPUs and run into your reservation. To make them wait: "
+                + firmCommand(held);
+    }
+
+    /** Makes a future reservation firm. */
+    private static String firmCommand(HeldGpus held) {
+        Duration length = Duration.between(Objects.requireNonNull(held.start()), Objects.requireNonNull(held.end()));
+        return "corelink reserve " + held.options() + " --from " + held.start() + " --for " + RunPeriod.option(length)
+                + " --firm";
     }
 
     private static Stream<Plan> plans(NodeView node, Booking booking) {
@@ -269,11 +273,19 @@ final class ReserveAction {
     private List<String> obstacles(NodeView node) {
         List<String> lines = new ArrayList<>(
                 new GpuHolders(node, time, true, _ -> Optional.empty()).describe(gpu -> picker.suits(node, gpu)));
-        node.state().gpus().stream()
+        List<Plan> plans = node.state().gpus().stream()
                 .flatMap(gpu -> picker.conflicts(node, gpu))
                 .distinct()
-                .forEach(plan -> lines.add(Reservation.names(plan.gpus()) + ": reserved by " + plan.user() + " from "
-                        + time.format(plan.start()) + " until " + time.format(plan.end())));
+                .toList();
+        for (Plan plan : plans) {
+            lines.add(Reservation.names(plan.gpus()) + ": reserved by " + plan.user() + " from "
+                    + time.format(plan.start()) + " until " + time.format(plan.end()));
+            if (options.firm()
+                    && !plan.isFirm()
+                    && plan.user().equals(request.caller().person())) {
+                lines.add("To make that reservation firm: " + firmCommand(HeldGpus.of(node, plan)));
+            }
+        }
         return lines;
     }
 

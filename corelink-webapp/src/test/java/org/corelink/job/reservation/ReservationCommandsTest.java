@@ -200,6 +200,18 @@ class ReservationCommandsTest {
     }
 
     @Test
+    void repeatingOnesOwnReservationWithFirmNamesTheCommandThatWorks() throws InterruptedException {
+        String typed = "reserve -n 3 --from tomorrow 20:00 --for 90m";
+        assertThat(run("anna", typed).output()).startsWith("Reserved");
+
+        assertThat(run("ben", typed + " --firm").error())
+                .contains("reserved by anna")
+                .doesNotContain("--firm");
+        String advice = run("anna", typed + " --firm").error().replaceFirst("(?s).*firm: corelink ([^\n]++).*", "$1");
+        assertThat(run("anna", advice).output()).containsPattern("20:00 until .*21:30, firm");
+    }
+
+    @Test
     void gpusThatAreBookedLaterAreAvoided() throws InterruptedException {
         run("ben", "reserve --gpu 0 --from tomorrow 20:00 --for 2h");
         assertThat(run("anna", "reserve --for 3d").output()).startsWith("Reserved GPU 1 ");
