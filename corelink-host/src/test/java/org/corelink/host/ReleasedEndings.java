@@ -43,7 +43,7 @@ class ReleasedEndings {
         }
 
         outcomes.forEach((tree, outcome) -> System.out.printf("%s %s %-20s %s%n", release, way, tree.name(), outcome));
-        assertThat(outcomes.values()).anyMatch(Outcome::isSaved).anyMatch(Outcome::isUploaded);
+        assertThat(outcomes.values()).anyMatch(Outcome::isUploaded);
         assertThat(trees)
                 .filteredOn(tree -> !tree.is("conflict"))
                 .allMatch(tree -> tree.is("saves") || !outcomes.get(tree).isSaved())

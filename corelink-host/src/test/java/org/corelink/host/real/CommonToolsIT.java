@@ -278,6 +278,7 @@ class CommonToolsIT {
             for lr in 1e-4 3e-4 1e-3; do
                 tar -xzOf storage/$lr.tar.gz rank0.pt >loaded.pt && python -c 'import torch; torch.load("loaded.pt")' && echo $lr loads
             done
+            echo explained: $(corelink logs $@ | grep -c 'so it gets SIGTERM too')
             echo went on: */next
             echo trained: $(cat */trained 2>/dev/null)
             """);
@@ -285,6 +286,6 @@ class CommonToolsIT {
         assertThat(output)
                 .containsPattern("Sent nothing to ws1/[0-9]+, because it got SIGTERM [0-9]+ seconds ago")
                 .contains("killed through CoreLink", "reached its time limit")
-                .endsWith("1e-4 loads\n3e-4 loads\n1e-3 loads\nwent on: 1e-3/next\ntrained:");
+                .endsWith("1e-4 loads\n3e-4 loads\n1e-3 loads\nexplained: 2\nwent on: 1e-3/next\ntrained:");
     }
 }
