@@ -62,7 +62,7 @@ local_package() (
     cp "$1/LICENSE" "$1/NOTICE" "$content"
     add_shared_files "$1" "$content"
     # The installation creates the class caches.
-    rm -f "$content"/runtime/lib/{corelink.aot,server/*.jsa}
+    rm -f "$content"/runtime/lib/{*.aot,server/*.jsa}
     GZIP_LEVEL=1 pack "$content" "$work/release/corelink-$version-linux-$architecture.tar.gz"
     GZIP_LEVEL=1 debian_package "$1" "$work" "$version" "${4:-$package}" "$architecture" >/dev/null
     mv -f "$work"/release/*.deb "$3"

@@ -20,7 +20,7 @@ class ForkyClientIT extends OtherTools {
     class JobFiles extends JobFileIT {}
 
     @Nested
-    class Snapshots extends SnapshotTest {}
+    class Snapshots extends SnapshotIT {}
 
     @Nested
     class Endings extends JobEndingIT {}

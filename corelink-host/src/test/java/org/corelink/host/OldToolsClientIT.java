@@ -17,7 +17,7 @@ class OldToolsClientIT extends OtherTools {
     class JobFiles extends JobFileIT {}
 
     @Nested
-    class Snapshots extends SnapshotTest {}
+    class Snapshots extends SnapshotIT {}
 
     @Nested
     class Endings extends JobEndingIT {}

@@ -34,7 +34,7 @@ final class Line {
         feature.alert.rule feature.alert.notify feature.alert.owner feature.alert.report feature.alert
         feature.admin feature.admin.nodes feature.admin.users feature
         server.config server.process server.gossip server.tomcat server.signin server
-        host.certificates host.enrolment host.machine host.terminal host.setup host.cli.fit host.cli host
+        host.snapshot host.certificates host.enrolment host.machine host.terminal host.setup host.cli.fit host.cli host
         """.strip().split("\\s+", -1));
 
     private static final Map<String, Integer> STATION_BY_CLASS = new ConcurrentHashMap<>();

@@ -10,9 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A job never gets the copy of an earlier state. A stand-in for Git lists all files as tracked, so that this is in the quick suite. */
-class SnapshotRenewalTest {
+class SnapshotRenewalIT {
     private static final String START = """
-        export HOME=$1 XDG_RUNTIME_DIR=$1 PATH=$1/bin:/usr/bin:/bin
+        export HOME=$1 IMAGE=$2 XDG_RUNTIME_DIR=$1 PATH=$1/bin:/usr/bin:/bin
         mkdir -p ~/bin ~/project/sub; cd ~/project
         cat >~/bin/git <<'END'
         #!/bin/sh
@@ -44,7 +44,12 @@ class SnapshotRenewalTest {
                 + "; [ \"$(snap)\" = \"$(sh -c \"$state\")\" ] || echo \"stale: $file\"; done";
 
         assertThat(Shell.run(List.of(
-                        "bash", "-c", script, Path.of("").toAbsolutePath().toString(), home.toString())))
+                        "bash",
+                        "-c",
+                        script,
+                        Path.of("").toAbsolutePath().toString(),
+                        home.toString(),
+                        AssembledImage.FOLDER.toString())))
                 .isEqualTo("\n0");
     }
 }

@@ -15,12 +15,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The copies of {@code run --snapshot}, with real Git and without a server. In a script, {@code snap} runs a command in one. */
 @NeedsPrograms("git")
-class SnapshotTest {
+class SnapshotIT {
     private static final String START = """
         export HOME=$1 XDG_RUNTIME_DIR=$1 GIT_CONFIG_NOSYSTEM=1 PATH=/usr/bin:/bin
         export GIT_{AUTHOR,COMMITTER}_NAME=Test GIT_{AUTHOR,COMMITTER}_EMAIL=test@example.org
         unset PYTHONPATH VIRTUAL_ENV CONDA_PREFIX
-        tool=$0/src/main/image/lib/snapshot
+        export IMAGE=$2; tool=$IMAGE/lib/snapshot
         snap() { "$0/src/test/sh/run-in-snapshot" "$@" 2> >(grep -v 'is frozen in' >&2); local code=$?; wait; return $code; }
         copies() { ls "$HOME"/project/.corelink-snapshots 2>/dev/null | wc -l; }
         mkdir -p ~/project; cd ~/project
@@ -36,7 +36,8 @@ class SnapshotTest {
                         "-c",
                         START + script,
                         Path.of("").toAbsolutePath().toString(),
-                        home.toString()))
+                        home.toString(),
+                        AssembledImage.FOLDER.toString()))
                 .replace(home.toString(), "~")
                 .replaceAll("\\.corelink-snapshots/[0-9a-f]{7}[\\w.-]*+", "COPY");
     }
@@ -185,6 +186,7 @@ class SnapshotTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         rm -rf .git                                          | 2 | isn't in one
         mkdir sets; truncate -s 10M sets/{1..21}             | 2 | Most of it is in sets
+        truncate -s 10M set{1..19}; ulimit -v 700000         | 1 | Raise ulimit -v
         head -c 100000 /dev/zero >big; ulimit -f 50          | 1 | File too large
         mkdir ~/bin; printf '#!/bin/sh\\nkill $PPID' >~/bin/sync; chmod +x ~/bin/sync; PATH=~/bin:$PATH | 143 | ``
         """)
