@@ -75,6 +75,12 @@ class KillJobIT {
                 browser.leave(() -> browser.find("#kill button").click());
                 assertThat(launcher.waitFor()).isEqualTo(128 + 15);
                 eventually(() -> assertThat(RunningProcess.find(worker)).isEmpty());
+                browser.leave(() -> browser.run("location.search += '&kill=ask'"));
+                browser.leave(() -> browser.find("#kill button").click());
+                assertThat(browser.find("#kill-result").getText())
+                        .contains("Sent nothing", "kill --again")
+                        .doesNotContain("Sent SIGTERM");
+                check(browser, "job-kill-again");
                 browser.await("Force kill", () -> browser.is("#kill-result summary"));
                 assertThat(RunningProcess.find(stubborn)).isPresent();
                 browser.find("#kill-result summary").click();

@@ -206,7 +206,7 @@ class ReservationCommandsTest {
 
         assertThat(run("ben", typed + " --firm").error())
                 .contains("reserved by anna")
-                .doesNotContain("--firm");
+                .doesNotContain("To make that");
         String advice = run("anna", typed + " --firm").error().replaceFirst("(?s).*firm: corelink ([^\n]++).*", "$1");
         assertThat(run("anna", advice).output()).containsPattern("20:00 until .*21:30, firm");
     }
