@@ -241,6 +241,8 @@ class CommandAgreementIT {
                         + " $0/lib/{local,run*,job-*,queue,ssh,steps,sweep-*,snapshot*,node-*} $1/lib",
                 image.toString(),
                 scripts.toString());
+        // Only the copy of --snapshot is made by Java, once the option has been read.
+        Files.writeString(scripts.resolve("lib/snapshot"), "#!/bin/sh\nexec '" + image + "/lib/snapshot' \"$@\"\n");
         for (String line : List.of(
                 "nodes -busy",
                 "jobs --me",
