@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
@@ -67,7 +69,13 @@ class TopIT {
         assertThat(first.lines()).hasSize(24);
         assertThat(first).contains("4 nodes: 4 online", "sorted by node", "sim-001", "UTIL", "USER", "JOB", "1-");
 
-        tmux("send-keys", "-t", "top", "Right", "Right", "Right", "Right", "Right");
+        // The columns before it depend on the simulated jobs, which change with the time.
+        String column = "";
+        while (!column.equals("UTIL▼")) {
+            String before = column;
+            tmux("send-keys", "-t", "top", "Right");
+            column = await(TopIT::sortedColumn, now -> !now.isEmpty() && !now.equals(before));
+        }
         assertThat(shows("sorted by -util")).contains("UTIL▼");
         tmux("send-keys", "-t", "top", "/", "utl>5");
         assertThat(shows("/utl>5")).contains("Unknown column");
@@ -87,6 +95,12 @@ class TopIT {
 
     private static String shows(String words) throws Exception {
         return await(TopIT::pane, pane -> pane.contains(words));
+    }
+
+    /** Its heading with the arrow; empty for none. */
+    private static String sortedColumn() throws Exception {
+        Matcher heading = Pattern.compile("[A-Z]++[▲▼]").matcher(pane());
+        return heading.find() ? heading.group() : "";
     }
 
     private static String pane() throws Exception {
