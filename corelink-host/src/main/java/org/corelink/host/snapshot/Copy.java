@@ -1,28 +1,34 @@
 package org.corelink.host.snapshot;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import org.corelink.shared.Impure;
-import org.corelink.shared.RegularFile;
 import org.corelink.shared.files.FileErrors;
 
 /**
  * A copy in {@code ROOT/.corelink-snapshots}, named {@code COMMIT[-dirty].NODE.HASH}. It only gets that name once it's complete and on disk, and
- * is never changed afterward, except for new links. Its {@code .git} lets Git and other tools take it for the project's root.
+ * CoreLink never changes its code afterward. Its {@code .git} lets Git and other tools take it for the project's root.
  */
-@Impure
 record Copy(FileTree tree, String root, String name) {
     /** The list of its entries. */
     static final String ENTRIES = ".git/corelink-entries";
 
     /** Only a copy from another node has it. */
     static final String RECEIVED = ".git/corelink-received";
+
+    /** Says which results have stayed in it. A copy of 0.03.3 lacks this file, and nothing is moved out of such a one. */
+    static final String NOTES = ".git/corelink-notes";
+
+    /** The names of the copies that its reruns continue from, one on each line. */
+    static final String FORMER = ".git/corelink-former";
+
+    /** {@code PATH/TARGET} and a zero byte for each link that CoreLink has made. The target {@code /} withdraws one. */
+    static final String LINKS = ".git/corelink-links";
+
+    /** Keeps the originals that its jobs have replaced. */
+    static final String REPLACED = ".corelink-replaced";
 
     static Copy at(FileTree tree, String directory) throws SnapshotException {
         String root = Names.parent(Names.parent(directory));
@@ -33,6 +39,10 @@ record Copy(FileTree tree, String root, String name) {
         return copy;
     }
 
+    Copy sibling(String other) {
+        return new Copy(tree, root, other);
+    }
+
     String directory() {
         return root + "/" + Names.SNAPSHOTS + "/" + name;
     }
@@ -41,70 +51,119 @@ record Copy(FileTree tree, String root, String name) {
         return directory() + "/" + path;
     }
 
+    /** The same path in the project. */
+    String original(String path) {
+        return root + "/" + path;
+    }
+
     boolean isComplete() {
         return tree.stat(file(ENTRIES)).exists();
     }
 
+    boolean movesResults() {
+        return tree.stat(file(NOTES)).exists();
+    }
+
+    List<Copy> formerCopies() {
+        return tree.readOrEmpty(file(FORMER)).lines().map(this::sibling).toList();
+    }
+
+    boolean descendsFrom(Copy other) {
+        return formerCopies().stream().anyMatch(former -> former.equals(other) || former.descendsFrom(other));
+    }
+
     SortedMap<String, Entry> readEntries() throws SnapshotException {
-        try (InputStream input = new BufferedInputStream(RegularFile.open(Disk.path(file(ENTRIES))))) {
-            return EntryFormat.read(input);
+        try {
+            return EntryFormat.parse(tree.read(file(ENTRIES)));
         } catch (IOException e) {
             throw new SnapshotException(
                     "Can't read the snapshot " + directory() + ": " + FileErrors.reason(e) + ". Submit the job again.");
         }
     }
 
+    /** The targets of the links that CoreLink has made, by their paths. A job may have removed or replaced them. */
+    SortedMap<String, String> links() {
+        return EntryFormat.parseLinks(tree.readOrEmpty(file(LINKS)));
+    }
+
+    /** Where this path's link leads; empty if it's no link. */
+    String target(String path) {
+        return tree.linkTarget(file(path));
+    }
+
+    /** Follows a file from copy to copy, up to where it's now. */
+    String follow(String file) {
+        String path = file;
+        while (Names.isWithin(path, root + "/" + Names.SNAPSHOTS)) {
+            String target = tree.linkTarget(path);
+            if (!target.startsWith(root + "/") || !tree.stat(path).exists()) {
+                break;
+            }
+            path = target;
+        }
+        return path;
+    }
+
+    /** Whether a copied file is still as it was. */
+    boolean isIntact(String path, Entry.CopiedFile stored) {
+        FileInfo now = tree.lstat(file(path));
+        return now.isFile() && now.size() == stored.size() && now.modified() == stored.modified();
+    }
+
     /** The code in it that a job or its user has changed. */
     List<String> changedFiles() throws SnapshotException {
         List<String> changed = new ArrayList<>();
+        Map<String, String> links = links();
         readEntries().forEach((path, entry) -> {
             if (entry instanceof Entry.CopiedFile stored
+                    && !isIntact(path, stored)
+                    && !links.containsKey(path)
                     && !Names.hasExtension(path, Entry.CopiedFile.RESULT_EXTENSIONS)) {
-                FileInfo now = tree.lstat(file(path));
-                if (!now.exists() || now.size() != stored.size() || now.modified() != stored.modified()) {
-                    changed.add(path);
-                }
+                changed.add(path);
             }
         });
         return changed;
     }
 
-    /** A job can have put a directory of its own where the link to one belongs. */
+    /** What isn't code in its directories of code: links, and whatever its jobs have created. */
+    List<String> otherPaths(Map<String, Entry> entries) {
+        List<String> paths = new ArrayList<>();
+        entries.forEach((path, entry) -> {
+            if (entry instanceof Entry.Directory && tree.lstat(file(path)).isDirectory()) {
+                paths.addAll(ProjectCode.children(tree, directory(), path));
+            }
+        });
+        paths.removeIf(path -> entries.containsKey(path) && !(entries.get(path) instanceof Entry.Original));
+        paths.sort(null);
+        return paths;
+    }
+
+    /** Whether another job would find its code, and none of the project's files hidden by an earlier job's. */
     boolean isReusable(Map<String, Entry> entries) throws SnapshotException {
         if (!isComplete() || !changedFiles().isEmpty()) {
             return false;
         }
-        return entries.entrySet().stream()
-                .filter(each -> each.getValue() instanceof Entry.Original)
-                .map(Map.Entry::getKey)
-                .noneMatch(path -> tree.lstat(file(path)).isDirectory()
-                        && tree.stat(root + "/" + path).isDirectory());
-    }
-
-    /** Adds the links to originals that it doesn't have yet. */
-    void linkOriginals(Map<String, Entry> entries) throws SnapshotException {
+        Map<String, String> links = links();
         for (Map.Entry<String, Entry> each : entries.entrySet()) {
-            String file = file(each.getKey());
-            if (each.getValue() instanceof Entry.Original original
-                    && !tree.lstat(file).exists()) {
-                link(file, root + "/" + each.getKey(), original);
+            String path = each.getKey();
+            if (each.getValue() instanceof Entry.Original
+                    && tree.lstat(file(path)).exists()
+                    && !showsOriginal(path, links)) {
+                return false;
             }
         }
+        return true;
     }
 
-    private void link(String file, String own, Entry.Original original) throws SnapshotException {
-        String target = tree.lstat(own).exists() ? own : original.fallback();
-        try {
-            if (!target.isEmpty()) {
-                Files.createSymbolicLink(Disk.path(file), Disk.path(target));
-            } else if (original.isDirectory()) {
-                Files.createDirectory(Disk.path(file));
-            }
-        } catch (IOException e) {
-            // Another command may have been faster.
-            if (!tree.lstat(file).exists()) {
-                throw SnapshotException.unwritable(file, e);
-            }
+    /** A file that has replaced a link is about to replace the original too. */
+    private boolean showsOriginal(String path, Map<String, String> links) {
+        FileInfo own = tree.lstat(file(path));
+        if (own.isLink() || !tree.lstat(original(path)).exists()) {
+            return true;
         }
+        if (!own.isDirectory()) {
+            return own.exists() && links.containsKey(path);
+        }
+        return tree.list(original(path)).stream().allMatch(child -> showsOriginal(path + "/" + child, links));
     }
 }

@@ -19,24 +19,7 @@ import java.util.regex.Pattern;
  *
  * @param hasUntracked whether Git doesn't track some of the code
  */
-record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked) {
-    /** The usual names of directories for results. */
-    static final Set<String> RESULT_DIRECTORIES = Set.of(
-            "out",
-            "output",
-            "outputs",
-            "result",
-            "results",
-            "runs",
-            "log",
-            "logs",
-            "checkpoint",
-            "checkpoints",
-            "ckpt",
-            "ckpts",
-            "multirun",
-            "lightning_logs");
-
+record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked, ProjectCode code) {
     private static final long MAX_TOTAL_BYTES = 200 << 20;
     private static final int FILE_MODE_BITS = 0x1ff;
     private static final int DIRECTORY_MODE_BITS = 0xfff;
@@ -75,14 +58,13 @@ record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked) {
                                 withPlaceholders.contains(path),
                                 code.tracked().contains(path)));
             }
-            if (entries.size() > ProjectCode.MAX_FILES) {
-                throw SnapshotException.tooLarge(
-                        ProjectCode.FILE_LIMIT, directory.isEmpty() ? project.root() : directory);
+            if (entries.size() - directories.size() > ProjectCode.MAX_FILES) {
+                throw ProjectCode.tooManyFiles(entries.keySet().stream().filter(path -> !directories.contains(path)));
             }
         }
         boolean hasUntracked = code.files().keySet().stream()
                 .anyMatch(path -> !code.tracked().contains(path) && entries.containsKey(path));
-        return new CopyPlan(entries, hasUntracked);
+        return new CopyPlan(entries, hasUntracked, code);
     }
 
     private static void checkSize(ProjectCode code) throws SnapshotException {
@@ -132,12 +114,13 @@ record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked) {
         return new Entry.Original(absolute, false, 0);
     }
 
+    /** A directory that is only there to be filled is also there on a node whose clone lacks it. */
     private static Entry original(Project project, String path, boolean hasPlaceholder, boolean isTracked) {
-        boolean hasResultName = RESULT_DIRECTORIES.contains(Names.last(path));
+        FileTree tree = project.tree();
         // A link to a file server that hangs must not be followed for nothing.
-        FileInfo info = hasResultName || isTracked ? project.tree().stat(project.file(path)) : FileInfo.MISSING;
-        long size = isTracked && info.isFile() ? info.size() : 0;
-        return new Entry.Original("", hasPlaceholder || (hasResultName && info.isDirectory()), size);
+        FileInfo info = isTracked ? tree.stat(project.file(path)) : tree.lstat(project.file(path));
+        boolean isEmpty = info.isDirectory() && tree.list(project.file(path), 1).isEmpty();
+        return new Entry.Original("", hasPlaceholder || isEmpty, isTracked && info.isFile() ? info.size() : 0);
     }
 
     /** What the hash in a copy's name covers. That leaves out the links to originals, because those are added to an existing copy. */
@@ -150,7 +133,8 @@ record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked) {
                         List.of("file " + file.mode() + " " + file.size() + " " + path + "\0", file.data());
                     case Entry.Symlink(String target) ->
                         List.of("symlink  " + target.length() + " " + path + "\0", target);
-                    case Entry.Original _, Entry.Pack _ -> List.<String>of();
+                    case Entry.GitFile(String data) -> List.of("git  " + data.length() + " " + path + "\0", data);
+                    case Entry.Original _ -> List.<String>of();
                 }));
         return parts;
     }
@@ -195,6 +179,37 @@ record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked) {
             }
         });
         return texts;
+    }
+
+    List<String> submodules() {
+        return code.submodules().stream()
+                .filter(path -> entries.get(path) instanceof Entry.Directory)
+                .toList();
+    }
+
+    void addGitFiles(String repository, Map<String, String> files) {
+        files.forEach((name, data) -> entries.put(Names.join(repository, ".git/" + name), new Entry.GitFile(data)));
+    }
+
+    /** Whether any directory has a copied file with this name. */
+    boolean hasFile(String name) {
+        return entries.containsKey(name) || entries.keySet().stream().anyMatch(path -> path.endsWith("/" + name));
+    }
+
+    /** The untracked directories that have both copied files and links to files. A job that rewrites all would only change the latter. */
+    Set<String> splitDirectories(Project project) {
+        Set<String> split = new HashSet<>();
+        if (!hasUntracked) {
+            return split;
+        }
+        for (String path : originals()) {
+            if (path.contains("/") && project.tree().lstat(project.file(path)).isFile()) {
+                split.add(Names.parent(path));
+            }
+        }
+        split.removeAll(ProjectCode.directoriesOf(code.tracked()));
+        split.retainAll(ProjectCode.directoriesOf(code.files().keySet()));
+        return split;
     }
 
     boolean isCopied(String path) {

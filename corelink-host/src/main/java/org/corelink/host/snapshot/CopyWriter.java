@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileAttribute;
@@ -55,7 +54,7 @@ record CopyWriter(FileTree tree, String draftName, int umask) {
         if (tree.stat(directory + "/.gitignore").size() == 0) {
             writeText(directory + "/" + draftName, "*\n");
             try {
-                rename(directory + "/" + draftName, directory + "/.gitignore");
+                Disk.rename(directory + "/" + draftName, directory + "/.gitignore");
             } catch (IOException e) {
                 throw SnapshotException.unwritable(directory + "/.gitignore", e);
             }
@@ -69,7 +68,7 @@ record CopyWriter(FileTree tree, String draftName, int umask) {
         for (String name : tree.list(directory)) {
             if (name.startsWith(DRAFT_PREFIX)
                     && tree.lstat(directory + "/" + name).modified() < oldest) {
-                var _ = succeeds("rm", "-rf", "--", directory + "/" + name);
+                remove(directory + "/" + name);
             }
         }
     }
@@ -81,9 +80,10 @@ record CopyWriter(FileTree tree, String draftName, int umask) {
         for (Map.Entry<String, Entry> each : entries.entrySet()) {
             writeEntry(draft.file(each.getKey()), each.getValue());
         }
-        draft.linkOriginals(entries);
-        new CopyRepository(draft, entries).write(commit);
-        if (entries.containsKey(Entry.Pack.PATH)) {
+        CopyRepository.writeAll(draft, entries, commit);
+        new CopyLinks(draft).update(entries);
+        writeText(draft.file(Copy.NOTES), "");
+        if (entries.containsKey(Entry.GitFile.PACK)) {
             writeText(draft.file(Copy.RECEIVED), "");
         }
         writeList(draft.file(Copy.ENTRIES), entries);
@@ -94,7 +94,7 @@ record CopyWriter(FileTree tree, String draftName, int umask) {
                     "Can't write the snapshot to the disk of " + snapshots + ". Nothing was started.");
         }
         try {
-            rename(draft.directory(), copy.directory());
+            Disk.rename(draft.directory(), copy.directory());
             var _ = succeeds("sync", "-f", snapshots);
         } catch (IOException e) {
             // Another command may have made the same copy meanwhile.
@@ -125,7 +125,7 @@ record CopyWriter(FileTree tree, String draftName, int umask) {
                     }
                 }
                 case Entry.Symlink(String target) -> Files.createSymbolicLink(path, Disk.path(target));
-                case Entry.Original _, Entry.Pack _ -> {
+                case Entry.Original _, Entry.GitFile _ -> {
                     // They depend on what this node has.
                 }
             }
@@ -140,7 +140,7 @@ record CopyWriter(FileTree tree, String draftName, int umask) {
             for (Map.Entry<String, Entry> each : entries.entrySet()) {
                 if (each.getValue() instanceof Entry.CopiedFile(int mode, long modified, long _, String data)) {
                     EntryFormat.write(list, each.getKey(), new Entry.CopiedFile(mode, modified, data.length(), ""));
-                } else if (!(each.getValue() instanceof Entry.Pack)) {
+                } else if (!each.getKey().equals(Entry.GitFile.PACK)) {
                     EntryFormat.write(list, each.getKey(), each.getValue());
                 }
             }
@@ -151,7 +151,7 @@ record CopyWriter(FileTree tree, String draftName, int umask) {
         writeText(file, list.toString(ISO_8859_1));
     }
 
-    static void writeText(String file, String text) throws SnapshotException {
+    private static void writeText(String file, String text) throws SnapshotException {
         try {
             create(Disk.path(file), ANYONE_WRITES, text);
         } catch (IOException e) {
@@ -182,8 +182,9 @@ record CopyWriter(FileTree tree, String draftName, int umask) {
         return PosixFilePermissions.asFileAttribute(permissions);
     }
 
-    private static void rename(String from, String to) throws IOException {
-        Files.move(Disk.path(from), Disk.path(to), StandardCopyOption.ATOMIC_MOVE);
+    /** Only for what is part of a draft. */
+    static void remove(String directory) {
+        var _ = succeeds("rm", "-rf", "--", directory);
     }
 
     private static boolean succeeds(String... argv) {

@@ -3,6 +3,7 @@ package org.corelink.host.snapshot;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.file.DirectoryIteratorException;
@@ -12,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -53,7 +56,10 @@ final class Disk implements FileTree {
         String escaped = ROOT.resolve(path).toUri().getRawPath();
         String name = URLDecoder.decode(escaped.replace("+", "%2B"), ISO_8859_1);
         // The URI of a directory ends with a slash.
-        return name.substring(path.isAbsolute() ? 0 : 1, name.length() - (name.endsWith("/") ? 1 : 0));
+        if (name.endsWith("/")) {
+            name = name.substring(0, name.length() - 1);
+        }
+        return path.isAbsolute() ? name : name.substring(1);
     }
 
     private static boolean isAscii(String text) {
@@ -88,11 +94,12 @@ final class Disk implements FileTree {
 
     private static FileInfo info(String path, LinkOption... options) throws IOException {
         Map<String, Object> values =
-                Files.readAttributes(path(path), "unix:mode,size,lastModifiedTime,dev,ino", options);
+                Files.readAttributes(path(path), "unix:mode,size,lastModifiedTime,ctime,dev,ino", options);
         return new FileInfo(
                 (int) Objects.requireNonNull(values.get("mode")),
                 (long) Objects.requireNonNull(values.get("size")),
-                ((FileTime) Objects.requireNonNull(values.get("lastModifiedTime"))).to(TimeUnit.SECONDS),
+                ((FileTime) Objects.requireNonNull(values.get("lastModifiedTime"))).to(TimeUnit.NANOSECONDS),
+                ((FileTime) Objects.requireNonNull(values.get("ctime"))).to(TimeUnit.NANOSECONDS),
                 (long) Objects.requireNonNull(values.get("dev")),
                 (long) Objects.requireNonNull(values.get("ino")));
     }
@@ -129,6 +136,15 @@ final class Disk implements FileTree {
     }
 
     @Override
+    public String readStart(String file, int limit) {
+        try (InputStream input = RegularFile.open(path(file))) {
+            return new String(input.readNBytes(limit), ISO_8859_1);
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    @Override
     public String readLink(String link) throws IOException {
         return name(Files.readSymbolicLink(path(link)));
     }
@@ -156,5 +172,23 @@ final class Disk implements FileTree {
             }
         }
         return paths;
+    }
+
+    @Override
+    public List<String> findIgnored(String directory, List<String> paths) throws SnapshotException {
+        return paths.isEmpty() ? List.of() : new Git(directory).findIgnored(paths);
+    }
+
+    /** Never copies. It replaces a file, but no directory that has any. */
+    static void rename(String from, String to) throws IOException {
+        Files.move(path(from), path(to), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    static void append(String file, String text) throws IOException {
+        Files.write(path(file), text.getBytes(ISO_8859_1), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    static void overwrite(String file, String text) throws IOException {
+        Files.write(path(file), text.getBytes(ISO_8859_1));
     }
 }

@@ -6,32 +6,72 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.shared.text.ShellWord;
 
-/** Finds editable installs of the project in the Python environments that a job may use. They import the original code. */
+/**
+ * Finds editable installs of the project in the Python environments that a job may use. They import the original code, unless the same
+ * directories of the copy are on {@code PYTHONPATH}.
+ */
 record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
     private static final String PACKAGE_FILE = "/__init__.py";
-    private static final Pattern QUOTED = Pattern.compile("['\"](/[^'\"\\n]++)(?=['\"])");
+    private static final Pattern MAPPING = Pattern.compile("(?:['\"]([\\w.]++)['\"]: *+)?['\"](/[^'\"\\n]++)(?=['\"])");
     private static final Pattern SHORT_OPTION = Pattern.compile("-\\w++");
     private static final Pattern VERSION = Pattern.compile("[0-9.]*+");
 
-    Optional<String> warning() {
-        SortedMap<String, String> missed = importedDirectories();
+    /**
+     * @param directories those to add to {@code PYTHONPATH}, within the project
+     * @param warning about those for which that would go wrong
+     */
+    record Imports(List<String> directories, Optional<String> warning) {}
+
+    /** @param isRenamed whether a package has another name than its directory, so that no path leads to it */
+    private record Source(String directory, String environment, boolean isRenamed) {}
+
+    Imports imports(Optional<String> poetry) {
         Set<String> searchedFirst = searchedFirst();
-        missed.keySet().removeIf(directory -> !plan.isCopied(directory) || searchedFirst.contains(directory));
-        if (missed.isEmpty()) {
+        Set<String> directories = new LinkedHashSet<>();
+        Optional<String> warning = Optional.empty();
+        for (Source source : sources(poetry)) {
+            String directory = source.directory();
+            if (!plan.isCopied(directory) || (searchedFirst.contains(directory) && !source.isRenamed())) {
+                continue;
+            }
+            Optional<String> obstacle = obstacle(source);
+            if (obstacle.isEmpty()) {
+                directories.add(directory);
+            } else {
+                warning = obstacle.map(text -> "Warning: " + source.environment()
+                        + " has an editable install of the project, so imports get the original code, not the"
+                        + " snapshot's. " + text);
+            }
+        }
+        return new Imports(warning.isEmpty() ? List.copyOf(directories) : List.of(), warning);
+    }
+
+    private Optional<String> obstacle(Source source) {
+        if (source.isRenamed() || project.file(source.directory()).contains(":")) {
+            return Optional.of("PYTHONPATH can't lead to it, because of its directory's name.");
+        }
+        Set<String> hidden = new ImportConflicts(project.tree())
+                .between(project.file(source.directory()), project.resolve(source.environment()));
+        if (hidden.isEmpty()) {
             return Optional.empty();
         }
-        List<String> path = new ArrayList<>();
-        missed.keySet().forEach(directory -> path.add(directory.isEmpty() ? project.root() : project.file(directory)));
-        path.addAll(job.searchPath("PYTHONPATH"));
-        return Optional.of("Warning: " + missed.firstEntry().getValue()
-                + " has an editable install of the project, so imports get the original code, not the snapshot's."
-                + " Put this in front of the command: PYTHONPATH=" + ShellWord.of(String.join(":", path)));
+        List<String> path = new ArrayList<>(job.searchPath("PYTHONPATH"));
+        path.add(searchPath(project.root(), List.of(source.directory())));
+        return Optional.of("On PYTHONPATH, the project would hide the installed " + Names.listSome(hidden)
+                + ". To accept that, put this in front of the command: PYTHONPATH="
+                + ShellWord.of(String.join(":", path)));
+    }
+
+    static String searchPath(String root, List<String> directories) {
+        return directories.stream()
+                .map(directory -> directory.isEmpty() ? root : root + "/" + directory)
+                .collect(Collectors.joining(":"));
     }
 
     /** Python looks in {@code PYTHONPATH} and beside its script first. */
@@ -66,17 +106,39 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
         return false;
     }
 
-    /** The directories of the project from which an editable install imports, each with its environment. */
-    private SortedMap<String, String> importedDirectories() {
-        SortedMap<String, String> found = new TreeMap<>();
-        for (String environment : environments()) {
+    /** A path file has a directory on each line, and an import hook has each package's own in quotes. */
+    private List<Source> sources(Optional<String> poetry) {
+        List<Source> sources = new ArrayList<>();
+        for (String environment : environments(poetry)) {
             for (String file : installFiles(project.resolve(environment))) {
-                for (String directory : directoriesIn(project.tree().readOrEmpty(file))) {
-                    project.locate(directory).ifPresent(inside -> found.put(inside, environment));
-                }
+                String text = project.tree().readOrEmpty(file);
+                text.lines()
+                        .filter(this::isInProject)
+                        .flatMap(line -> project.locate(line).stream())
+                        .forEach(directory -> sources.add(new Source(directory, environment, false)));
+                MAPPING.matcher(text)
+                        .results()
+                        .flatMap(match -> mappedSource(match, environment).stream())
+                        .forEach(sources::add);
             }
         }
-        return found;
+        return sources;
+    }
+
+    private Optional<Source> mappedSource(MatchResult match, String environment) {
+        String path = match.group(2);
+        String module = path.endsWith(PACKAGE_FILE) ? Names.parent(path) : path;
+        String parent = Names.parent(module);
+        String name = match.group(1);
+        boolean isSubmodule = name != null && name.contains(".");
+        if (!isInProject(parent)
+                || isSubmodule
+                || project.tree().stat(parent + PACKAGE_FILE).exists()) {
+            return Optional.empty();
+        }
+        boolean isRenamed =
+                name != null && !Names.last(module).split("\\.", -1)[0].equals(name);
+        return project.locate(parent).map(directory -> new Source(directory, environment, isRenamed));
     }
 
     private List<String> installFiles(String environment) {
@@ -90,37 +152,23 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
                 .toList();
     }
 
-    /** A path file has a directory on each line, and an import hook has each package's own in quotes. */
-    private List<String> directoriesIn(String text) {
-        List<String> directories =
-                new ArrayList<>(text.lines().filter(this::isInProject).toList());
-        QUOTED.matcher(text).results().map(match -> match.group(1)).forEach(path -> {
-            String parent = Names.parent(path.endsWith(PACKAGE_FILE) ? Names.parent(path) : path);
-            if (isInProject(parent)
-                    && !project.tree().stat(parent + PACKAGE_FILE).exists()) {
-                directories.add(parent);
-            }
-        });
-        return directories;
-    }
-
     private boolean isInProject(String path) {
         return Names.isWithin(path, project.root()) || Names.isWithin(path, project.realRoot());
     }
 
-    private Set<String> environments() {
+    private Set<String> environments(Optional<String> poetry) {
         String home = job.variable("HOME");
         Set<String> all = new LinkedHashSet<>();
         Stream.of("VIRTUAL_ENV", "CONDA_PREFIX", "UV_PROJECT_ENVIRONMENT")
                 .map(job::variable)
                 .forEach(all::add);
         Stream.concat(job.words().stream().limit(1), Stream.of("python", "python3"))
-                .flatMap(name -> findProgram(name).stream())
+                .flatMap(name -> job.findProgram(project, name).stream())
                 .map(Names::parent)
                 .filter(directory -> directory.endsWith("/bin"))
                 .forEach(directory -> all.add(Names.parent(directory)));
         plan.originals().stream()
-                .filter(path -> !path.contains("/")
+                .filter(path -> (!path.contains("/") || Names.isWithin(project.jobDirectory(), Names.parent(path)))
                         && project.tree().stat(project.file(path + "/lib")).isDirectory())
                 .forEach(path -> all.add(project.file(path)));
         project.tree()
@@ -128,23 +176,11 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
                 .lines()
                 .filter(path -> job.words().contains(path) || job.words().contains(Names.last(path)))
                 .forEach(all::add);
-        if (job.words().contains("poetry")) {
-            children(home + "/.cache/pypoetry/virtualenvs").forEach(all::add);
-        }
+        poetry.ifPresent(all::add);
         children(project.file(".pixi/envs")).forEach(all::add);
         all.add(home + "/.local");
         all.remove("");
         return all;
-    }
-
-    private Optional<String> findProgram(String name) {
-        if (name.contains("/")) {
-            return Optional.of(name);
-        }
-        return job.searchPath("PATH").stream()
-                .map(directory -> directory + "/" + name)
-                .filter(file -> project.tree().isExecutable(project.resolve(file)))
-                .findFirst();
     }
 
     private Stream<String> children(String directory) {

@@ -33,8 +33,9 @@ sealed interface Entry {
         static final Original PLAIN = new Original("", false, 0);
     }
 
-    /** The objects of the commit, for a node whose clone lacks them. It only exists in transit, at {@link #PATH}. */
-    record Pack(String data) implements Entry {
-        static final String PATH = ".git/sent.pack";
+    /** One of a {@link GitState}'s files. 0.03.3 only uses the one at {@link #PACK}. */
+    record GitFile(String data) implements Entry {
+        /** The objects of the commit and its history, for a node whose clone lacks them. It only exists in transit. */
+        static final String PACK = ".git/sent.pack";
     }
 }

@@ -2,9 +2,11 @@ package org.corelink.host.snapshot;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -14,6 +16,9 @@ import java.util.regex.Pattern;
  * LENGTH bytes of data. Numbers are decimal, and empty where a kind has none. An empty header ends the list.
  */
 final class EntryFormat {
+    /** The target of a link that was removed. */
+    static final String NO_LINK = "/";
+
     private static final int HEADER_FIELDS = 6;
     private static final int MAX_HEADER_BYTES = 65_536;
     private static final String ALL_PERMISSIONS = "511";
@@ -33,7 +38,7 @@ final class EntryFormat {
                 String mode = isDirectory ? ALL_PERMISSIONS : "";
                 write(output, "original " + mode + "  " + (size == 0 ? "" : size), path, fallback);
             }
-            case Entry.Pack(String data) -> write(output, "pack   ", path, data);
+            case Entry.GitFile(String data) -> write(output, "pack   ", path, data);
         }
     }
 
@@ -44,6 +49,30 @@ final class EntryFormat {
 
     static void writeEnd(OutputStream output) throws IOException {
         output.write(0);
+    }
+
+    static SortedMap<String, Entry> parse(String text) throws IOException, SnapshotException {
+        return read(new ByteArrayInputStream(text.getBytes(ISO_8859_1)));
+    }
+
+    /** For {@link Copy#LINKS}. */
+    static String formatLinks(Map<String, String> targets) {
+        StringBuilder text = new StringBuilder();
+        targets.forEach((path, target) -> text.append(path + "/" + target + "\0"));
+        return text.toString();
+    }
+
+    /** The last line for a path counts. One that a full disk has cut off doesn't. */
+    static SortedMap<String, String> parseLinks(String text) {
+        SortedMap<String, String> targets = new TreeMap<>();
+        for (String link : Names.split(text)) {
+            int end = link.indexOf("//");
+            if (end > 0 && end == link.lastIndexOf("//")) {
+                targets.put(link.substring(0, end), link.substring(end + 1));
+            }
+        }
+        targets.values().removeIf(NO_LINK::equals);
+        return targets;
     }
 
     /** Reads up to the end of the list, which needn't be the end of the input. */
@@ -78,7 +107,7 @@ final class EntryFormat {
             case "file" -> new Entry.CopiedFile(mode, number(fields[2]), number(fields[3]), data);
             case "symlink" -> new Entry.Symlink(data);
             case "original" -> new Entry.Original(data, mode != 0, number(fields[3]));
-            case "pack" -> new Entry.Pack(data);
+            case "pack" -> new Entry.GitFile(data);
             default -> throw damaged();
         };
     }

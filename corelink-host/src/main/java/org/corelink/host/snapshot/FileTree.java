@@ -24,6 +24,9 @@ interface FileTree {
 
     String read(String file) throws IOException;
 
+    /** Up to so many bytes; none if it can't be read. */
+    String readStart(String file, int limit);
+
     String readLink(String link) throws IOException;
 
     /** Without links and {@code ..}; empty if it doesn't exist. */
@@ -31,6 +34,9 @@ interface FileTree {
 
     /** The paths in a repository that Git doesn't ignore, relative to it, and whether each is tracked. */
     Map<String, Boolean> listRepository(String directory) throws SnapshotException;
+
+    /** Those of these relative paths that Git ignores in a repository. */
+    List<String> findIgnored(String directory, List<String> paths) throws SnapshotException;
 
     /** Like {@link #stat}, but doesn't follow a final link. */
     default FileInfo lstat(String path) {
@@ -45,7 +51,16 @@ interface FileTree {
         return list(directory, Integer.MAX_VALUE);
     }
 
-    /** For files that only lead to a warning. */
+    /** Empty if it's no link. */
+    default String linkTarget(String path) {
+        try {
+            return lstat(path).isLink() ? readLink(path) : "";
+        } catch (IOException e) {
+            return "";
+        }
+    }
+
+    /** For files that may be missing. */
     default String readOrEmpty(String file) {
         try {
             return read(file);

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -58,6 +59,17 @@ record JobFields(String node, List<String> words, Map<String, String> variables,
     /** The entries of a variable such as {@code PATH}. */
     List<String> searchPath(String name) {
         return variable(name).isEmpty() ? List.of() : List.of(variable(name).split(":", -1));
+    }
+
+    /** The file that a command's word leads to. */
+    Optional<String> findProgram(Project project, String name) {
+        if (name.contains("/")) {
+            return Optional.of(name);
+        }
+        return searchPath("PATH").stream()
+                .map(directory -> directory + "/" + name)
+                .filter(file -> project.tree().isExecutable(project.resolve(file)))
+                .findFirst();
     }
 
     /** The command as it reads on one line, which includes the words in the script of {@code sh -c}. */

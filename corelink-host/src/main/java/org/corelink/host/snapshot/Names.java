@@ -50,6 +50,12 @@ final class Names {
         return path.substring(Math.min(path.length(), directory.length() + 1));
     }
 
+    /** The fields of a text in which each ends with a zero byte. */
+    static List<String> split(String text) {
+        List<String> fields = List.of(text.split("\0", -1));
+        return fields.subList(0, fields.size() - 1);
+    }
+
     static boolean hasExtension(String path, Set<String> extensions) {
         int dot = path.lastIndexOf('.');
         return dot >= 0 && extensions.contains(path.substring(dot + 1));

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Says where a job would use the project's original code in spite of its snapshot. */
 record OriginalCodeWarnings(Project project, CopyPlan plan, JobFields job) {
-    private static final Set<String> SCRIPTS = Set.of("py", "sh", "bash", "jl", "R", "pl", "slurm", "sbatch");
+    static final Set<String> SCRIPTS = Set.of("py", "sh", "bash", "jl", "R", "pl", "slurm", "sbatch");
     private static final Set<String> YAML = Set.of("yml", "yaml");
     private static final Set<String> SETTINGS = Set.of("yml", "yaml", "toml", "cfg");
     private static final List<String> PACKAGE_FILES = List.of("__init__.py", "setup.py", "pyproject.toml");
@@ -33,7 +33,6 @@ record OriginalCodeWarnings(Project project, CopyPlan plan, JobFields job) {
 
     List<String> all() {
         List<String> warnings = new ArrayList<>();
-        new EditableInstalls(project, plan, job).warning().ifPresent(warnings::add);
         missingScript().ifPresent(warnings::add);
         namedFiles().forEach(word -> uncopiedFile(word).ifPresent(warnings::add));
         Set<String> linked = linkedCode();
@@ -41,6 +40,12 @@ record OriginalCodeWarnings(Project project, CopyPlan plan, JobFields job) {
             warnings.add("Warning: This code is ignored by Git, too large or linked from elsewhere, so jobs use the"
                     + " original: "
                     + Names.listSome(linked));
+        }
+        Set<String> split = plan.splitDirectories(project);
+        if (!split.isEmpty()) {
+            warnings.add("Warning: In these untracked directories, some files are copied and others are links, so a job"
+                    + " could overwrite half of an earlier result. If they have results, add them to .gitignore: "
+                    + Names.listSome(split));
         }
         SortedMap<String, String> texts = plan.texts(SCRIPTS);
         texts.putAll(plan.texts(SETTINGS));

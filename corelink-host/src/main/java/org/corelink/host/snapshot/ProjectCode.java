@@ -20,10 +20,10 @@ import java.util.stream.Stream;
  * large files and untracked logs. Ignored directories are never entered.
  *
  * @param tracked the paths that Git tracks, whether or not they are code
+ * @param submodules the repositories within the work tree
  */
-record ProjectCode(SortedMap<String, FileInfo> files, Set<String> tracked) {
+record ProjectCode(SortedMap<String, FileInfo> files, Set<String> tracked, List<String> submodules) {
     static final int MAX_FILES = 50_000;
-    static final String FILE_LIMIT = "50,000 files";
 
     private static final long MAX_FILE_BYTES = 10 << 20;
     private static final Set<String> LOG_EXTENSIONS = Set.of("log", "out");
@@ -34,22 +34,26 @@ record ProjectCode(SortedMap<String, FileInfo> files, Set<String> tracked) {
             Set.of(".gitkeep", ".keep", ".gitignore", "README", "README.md", "README.txt");
 
     /** Python would take the original's bytecode for the copy's if both files have the same size and time. */
-    private static final Set<String> LEFT_OUT = Set.of(".git", "__pycache__", Names.SNAPSHOTS);
+    private static final Set<String> LEFT_OUT = Set.of(".git", "__pycache__", Names.SNAPSHOTS, Copy.REPLACED);
 
     static ProjectCode of(FileTree tree, String root) throws SnapshotException {
-        ProjectCode code = new ProjectCode(new TreeMap<>(), new HashSet<>());
+        ProjectCode code = new ProjectCode(new TreeMap<>(), new HashSet<>(), new ArrayList<>());
         Deque<String> repositories = new ArrayDeque<>(List.of(""));
         while (!repositories.isEmpty()) {
             Map<String, Boolean> paths = listRepository(tree, root, repositories.removeFirst());
             if (paths.size() + code.files.size() > MAX_FILES) {
-                Map<String, Long> counts = new TreeMap<>();
-                Stream.concat(paths.keySet().stream(), code.files.keySet().stream())
-                        .forEach(path -> counts.merge(Names.first(path), 1L, Long::sum));
-                throw SnapshotException.tooLarge(FILE_LIMIT, largest(counts));
+                throw tooManyFiles(Stream.concat(paths.keySet().stream(), code.files.keySet().stream()));
             }
             repositories.addAll(code.add(tree, root, paths));
         }
         return code;
+    }
+
+    static SnapshotException tooManyFiles(Stream<String> paths) {
+        Map<String, Long> counts = new TreeMap<>();
+        paths.forEach(
+                path -> counts.merge(path.contains("/") ? Names.first(path) : "its top directory", 1L, Long::sum));
+        return SnapshotException.tooLarge("50,000 files", largest(counts));
     }
 
     static String largest(Map<String, Long> weights) {
@@ -97,6 +101,7 @@ record ProjectCode(SortedMap<String, FileInfo> files, Set<String> tracked) {
             boolean isLog = !each.getValue() && Names.hasExtension(path, LOG_EXTENSIONS);
             if (info.isDirectory() && tree.stat(root + "/" + path + "/.git").exists()) {
                 repositories.add(path);
+                submodules.add(path);
             } else if (info.isLink() || (info.isFile() && info.size() <= MAX_FILE_BYTES && !isLog)) {
                 files.put(path, info);
             }
@@ -113,8 +118,9 @@ record ProjectCode(SortedMap<String, FileInfo> files, Set<String> tracked) {
     }
 
     private static boolean isLeftOut(String path) {
-        for (String name : path.split("/", -1)) {
-            if (LEFT_OUT.contains(name)) {
+        for (String name : LEFT_OUT) {
+            // Splitting every path would take longer.
+            if (path.contains(name) && ("/" + path + "/").contains("/" + name + "/")) {
                 return true;
             }
         }

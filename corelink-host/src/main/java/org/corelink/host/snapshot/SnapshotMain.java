@@ -10,20 +10,14 @@ import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.corelink.node.exec.BinaryProgram;
 import org.corelink.shared.Impure;
 import org.corelink.shared.files.FileErrors;
 
 /** The commands that {@code lib/snapshot} describes. A user waits for each, so this has no parser for options. */
 @Impure
 public final class SnapshotMain {
-    private static final String COMMIT_LINE = "# branch.oid ";
-    private static final int COMMIT_DIGITS = 40;
-    private static final int SHORT_COMMIT_DIGITS = 7;
-    private static final int HASH_DIGITS = 10;
-
     private final FileTree tree = new Disk();
     private final String uid;
     private final CopyWriter writer;
@@ -40,7 +34,8 @@ public final class SnapshotMain {
                 .toList();
         SnapshotMain main = new SnapshotMain(arguments.get(0), Integer.parseInt(arguments.get(1), 8), arguments.get(2));
         try (OutputStream output = new BufferedOutputStream(new FileOutputStream(FileDescriptor.out))) {
-            main.run(arguments.get(3), arguments.subList(4, arguments.size()), output);
+            String text = main.run(arguments.get(3), arguments.subList(4, arguments.size()), output);
+            output.write(text.getBytes(ISO_8859_1));
         } catch (SnapshotException e) {
             note(String.valueOf(e.getMessage()));
             System.exit(e.exitCode());
@@ -54,88 +49,70 @@ public final class SnapshotMain {
         }
     }
 
-    private void run(String command, List<String> arguments, OutputStream output)
+    /** Returns what is left to print. */
+    private String run(String command, List<String> arguments, OutputStream output)
             throws IOException, SnapshotException {
+        if (command.equals("make")) {
+            return make(arguments);
+        }
+        Copy copy = Copy.at(tree, arguments.getFirst());
         switch (command) {
-            case "make" -> {
-                JobFields job = JobFields.parse(new String(System.in.readAllBytes(), ISO_8859_1));
-                Copy copy = make(Project.of(tree, arguments.get(0), arguments.get(1)), job);
-                print(List.of(copy.directory()), output);
+            case "send" -> new Transfer(copy).send(output);
+            case "receive" -> new Transfer(copy).receive(System.in, writer);
+            case "link" -> {
+                List<String> lines = new Transfer(copy).link();
+                inherit(copy, arguments.size() > 1 ? arguments.get(1) : "");
+                return String.join("\n", lines);
             }
-            case "send" -> transfer(arguments).send(output);
-            case "receive" -> transfer(arguments).receive(System.in, writer);
-            case "link" -> print(transfer(arguments).link(), output);
+            case "move" -> new ResultMover(copy, arguments.get(1)).move();
+            case "describe" -> {
+                return format(new ResultMover(copy, arguments.get(1)).describe());
+            }
+            case "list" -> {
+                return ResultList.of(copy).stream().map(path -> path + "\0").collect(Collectors.joining());
+            }
             default -> throw new SnapshotException("Unknown command " + command + ".");
         }
+        return "";
     }
 
-    private Transfer transfer(List<String> arguments) throws SnapshotException {
-        return new Transfer(Copy.at(tree, arguments.getFirst()));
-    }
-
-    private Copy make(Project project, JobFields job) throws SnapshotException {
-        CopyPlan plan = CopyPlan.of(project, job.outputs());
-        List<String> status = new Git(project.root())
-                .output(
-                        "status",
-                        "--porcelain=v2",
-                        "--branch",
-                        "--no-ahead-behind",
-                        "--untracked-files=no",
-                        "--no-renames")
-                .orElseThrow(() -> new SnapshotException(
-                        "Git can't read the state of " + project.root() + ". See its message above."))
-                .lines()
-                .toList();
-        // A repository without a commit has "(initial)" there.
-        String commit = status.stream()
-                .filter(line -> line.startsWith(COMMIT_LINE) && !line.endsWith(")"))
-                .map(line -> line.substring(COMMIT_LINE.length()))
-                .findFirst()
-                .orElse("0".repeat(COMMIT_DIGITS));
-        boolean isDirty = plan.hasUntracked() || status.stream().anyMatch(line -> !line.startsWith("#"));
-        String name =
-                commit.substring(0, SHORT_COMMIT_DIGITS) + (isDirty ? "-dirty." : ".") + job.node() + "." + hash(plan);
-        new OriginalCodeWarnings(project, plan, job).all().forEach(SnapshotMain::note);
-        return reuseOrWrite(project.root(), name, plan.withNeighbors(project), commit);
-    }
-
-    /** Equal for a user's equal code. Until Java has compiled its own SHA-1, that takes several times as long. */
-    private String hash(CopyPlan plan) throws SnapshotException {
-        List<String> input = new ArrayList<>(List.of(uid + "\0"));
-        input.addAll(plan.identity());
-        String reason = "it has failed";
-        try {
-            BinaryProgram.Result result = BinaryProgram.run(List.of("sha1sum"), input, System.err);
-            if (result.exitCode() == 0) {
-                return result.output().substring(0, HASH_DIGITS);
-            }
-        } catch (IOException e) {
-            reason = FileErrors.reason(e);
+    private String make(List<String> arguments) throws IOException, SnapshotException {
+        JobFields job = JobFields.parse(new String(System.in.readAllBytes(), ISO_8859_1));
+        String former = arguments.size() > 2 ? arguments.get(2) : "";
+        CopyMaker.Result result =
+                new CopyMaker(writer, uid).make(Project.of(tree, arguments.get(0), arguments.get(1)), job, former);
+        // Without a job, the copy is for another node, which has the predecessor's files.
+        if (!job.words().isEmpty()) {
+            inherit(result.copy(), former);
         }
-        throw new SnapshotException("Can't run sha1sum: " + reason + ". Check that coreutils is installed.");
+        List<String> fields = new ArrayList<>(List.of(result.copy().directory() + "\n"));
+        fields.addAll(result.variables());
+        return String.join("\0", fields);
     }
 
-    private Copy reuseOrWrite(String root, String name, SortedMap<String, Entry> entries, String commit)
-            throws SnapshotException {
-        Copy copy = new Copy(tree, root, name);
-        for (int number = 2; tree.stat(copy.directory()).exists(); number++) {
-            if (copy.isReusable(entries)) {
-                writer.prepare(root);
-                copy.linkOriginals(entries);
-                return copy;
-            }
-            copy = new Copy(tree, root, name + "-" + number);
+    private static void inherit(Copy copy, String name) throws SnapshotException {
+        if (name.isEmpty() || name.equals(copy.name())) {
+            return;
         }
-        writer.write(copy, entries, commit);
-        return copy;
+        Copy former = copy.sibling(name);
+        if (!former.isComplete()) {
+            note("Warning: " + former.directory()
+                    + " is gone, so the rerun only sees the files that are in the project.");
+            return;
+        }
+        Inheritance inheritance = new Inheritance(copy, former);
+        new CopyLinks(copy).inherit(former, inheritance.targets());
+        inheritance.notes().forEach(SnapshotMain::note);
     }
 
-    private static void print(List<String> lines, OutputStream output) throws IOException {
-        output.write((String.join("\n", lines) + "\n").getBytes(ISO_8859_1));
+    /** As lines for the user. */
+    static String format(List<String> messages) {
+        StringBuilder lines = new StringBuilder();
+        messages.forEach(message -> lines.append("corelink: " + message.replaceAll("\\p{Cntrl}", " ") + "\n"));
+        return lines.toString();
     }
 
-    private static void note(String message) {
-        System.err.writeBytes(("corelink: " + message.replaceAll("\\p{Cntrl}", " ") + "\n").getBytes(ISO_8859_1));
+    static void note(String message) {
+        System.err.writeBytes(format(List.of(message)).getBytes(ISO_8859_1));
     }
 }

@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.shared.Impure;
 import org.corelink.shared.files.FileErrors;
@@ -19,20 +17,15 @@ import org.corelink.shared.files.FileErrors;
 /** Takes a copy to another node: its commit, a zero byte, and its {@linkplain EntryFormat entries} with their data and a pack. */
 @Impure
 record Transfer(Copy copy) {
-    private static final Pattern COMMIT = Pattern.compile("[0-9a-f]{40,}+");
-    private static final Pattern PLAIN_PATH = Pattern.compile("[\\w/]++");
+    /** The history travels without its files, for {@code git describe}. A longer one would take too long. */
+    private static final int MAX_COMMITS = 20_000;
 
     void send(OutputStream output) throws IOException, SnapshotException {
         SortedMap<String, Entry> entries = copy.readEntries();
-        Matcher commit = COMMIT.matcher(copy.tree().readOrEmpty(copy.file(".git/HEAD")));
-        output.write(((commit.lookingAt() ? commit.group() : "0") + "\0").getBytes(ISO_8859_1));
         Git git = new Git(copy.directory());
-        String objects = git.attempt("", "rev-list", "--objects", "--no-walk", "--filter=blob:limit=10m", "HEAD")
-                .orElse("");
-        entries.put(
-                Entry.Pack.PATH,
-                new Entry.Pack(git.attempt(objects, "pack-objects", "--quiet", "--stdout")
-                        .orElse("")));
+        String commit = git.attempt("", "rev-parse", "--verify", "HEAD").orElse("0");
+        output.write((commit.strip() + "\0").getBytes(ISO_8859_1));
+        entries.put(Entry.GitFile.PACK, new Entry.GitFile(pack(git)));
         for (Map.Entry<String, Entry> each : entries.entrySet()) {
             String path = each.getKey();
             if (!(each.getValue() instanceof Entry.CopiedFile file)) {
@@ -43,6 +36,18 @@ record Transfer(Copy copy) {
             }
         }
         EntryFormat.writeEnd(output);
+    }
+
+    private static String pack(Git git) throws SnapshotException {
+        String objects = git.attempt("", "rev-list", "--objects", "--no-walk", "--filter=blob:limit=10m", "HEAD")
+                .orElse("");
+        String history = git.attempt("", "rev-list", "--max-count=" + (MAX_COMMITS + 1), "--tags", "HEAD")
+                .orElse("");
+        if (history.lines().count() <= MAX_COMMITS) {
+            objects += history;
+        }
+        return git.attempt(objects, "pack-objects", "--quiet", "--include-tag", "--stdout")
+                .orElse("");
     }
 
     private boolean isReplacedResult(String path) {
@@ -71,7 +76,7 @@ record Transfer(Copy copy) {
         if (tree.stat(copy.root() + "/.git").exists()) {
             addOwnFiles(entries);
         }
-        copy.linkOriginals(entries);
+        new CopyLinks(copy).update(entries);
         List<String> different = entries.keySet().stream()
                 .filter(path -> entries.get(path) instanceof Entry.Original original
                         && original.size() != 0
@@ -81,30 +86,28 @@ record Transfer(Copy copy) {
         List<String> lines = new ArrayList<>();
         addWarning(lines, "Large files don't travel, and these are missing or have another size there", different);
         addWarning(lines, "These files were changed in the snapshot there", copy.changedFiles());
-        lines.add(entries.keySet().stream()
-                .filter(this::isResultDirectory)
-                .map(path -> " " + path)
-                .collect(Collectors.joining("", "results", "")));
         return lines;
     }
 
-    /** This node's clone can be out of date, so none of its code gets a link. */
+    /** This node's clone can be out of date, so none of its code gets a link, unless the copy's rules ignore it. */
     private void addOwnFiles(SortedMap<String, Entry> entries) throws SnapshotException {
         Set<String> code = ProjectCode.of(copy.tree(), copy.root()).files().keySet();
         Set<String> codeDirectories = ProjectCode.directoriesOf(code);
-        List<String> own = entries.keySet().stream()
+        Map<Boolean, List<String>> isCode = entries.keySet().stream()
                 .filter(path -> entries.get(path) instanceof Entry.Directory)
                 .flatMap(directory -> ProjectCode.children(copy.tree(), copy.root(), directory).stream())
-                .filter(path -> !code.contains(path) && !codeDirectories.contains(path))
+                .filter(path -> !entries.containsKey(path))
+                .collect(Collectors.partitioningBy(path -> code.contains(path) || codeDirectories.contains(path)));
+        List<String> own = new ArrayList<>(isCode.getOrDefault(false, List.of()));
+        // The copy doesn't have them, so only a slash tells Git which are directories.
+        List<String> doubtful = isCode.getOrDefault(true, List.of()).stream()
+                .filter(path -> !copy.tree().lstat(copy.file(path)).exists())
+                .map(path -> codeDirectories.contains(path) ? path + "/" : path)
                 .toList();
-        own.forEach(path -> entries.putIfAbsent(path, Entry.Original.PLAIN));
-    }
-
-    private boolean isResultDirectory(String path) {
-        return CopyPlan.RESULT_DIRECTORIES.contains(Names.last(path))
-                && PLAIN_PATH.matcher(path).matches()
-                && copy.tree().lstat(copy.file(path)).isLink()
-                && copy.tree().stat(copy.root() + "/" + path).isDirectory();
+        copy.tree()
+                .findIgnored(copy.directory(), doubtful)
+                .forEach(path -> own.add(path.endsWith("/") ? Names.parent(path) : path));
+        own.forEach(path -> entries.put(path, Entry.Original.PLAIN));
     }
 
     private static void addWarning(List<String> lines, String text, List<String> paths) {

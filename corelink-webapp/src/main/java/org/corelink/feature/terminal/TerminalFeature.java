@@ -24,6 +24,7 @@ import org.corelink.job.command.KillAction;
 import org.corelink.job.command.LogsAction;
 import org.corelink.job.command.ReportedResults;
 import org.corelink.job.command.RerunAction;
+import org.corelink.job.command.SnapshotJobs;
 import org.corelink.job.command.SweepResults;
 import org.corelink.job.command.WaitAction;
 import org.corelink.job.kill.JobKiller;
@@ -113,6 +114,7 @@ public final class TerminalFeature implements Feature {
                 searching(
                         JobSyntax.RERUN,
                         (jobs, arguments, terminal) -> new RerunAction(jobs, arguments, terminal).run()),
+                LocalCommand.forAnyone("ended-jobs", this::endedJobs),
                 LocalCommand.forViewers(TerminalSyntax.MODELS, this::models),
                 LocalCommand.forViewers("status", this::status),
                 LocalCommand.forViewers(
@@ -179,6 +181,16 @@ public final class TerminalFeature implements Feature {
                 sources.jobs().get(), sources.snapshots().get().view(), request.caller(), sources.slurm(), listed);
         jobs.slurm().useHistory(request.slurmHistory());
         return jobs;
+    }
+
+    private LocalReply endedJobs(LocalRequest request) {
+        JobLookup jobs = JobLookup.of(
+                sources.jobs().get(),
+                sources.snapshots().get().view(),
+                request.caller(),
+                sources.slurm(),
+                Instant.now());
+        return reply(new SnapshotJobs(jobs).ended(request.arguments()));
     }
 
     private LocalReply models(LocalRequest request, CommandArguments arguments) {

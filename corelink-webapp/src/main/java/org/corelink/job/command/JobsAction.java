@@ -257,13 +257,19 @@ public record JobsAction(
             String note = isDetailed ? ownJobsAhead(list.entries().getFirst(), all) : "";
             Optional<JobRecord.JobCommand> cut = jobs.command(list.entries().getFirst())
                     .filter(command -> command.isCut() && !command.file().isEmpty());
-            if (isDetailed && !isOthers && jobs.isClientCurrent() && cut.isPresent()) {
-                return withWholeCommand(known, cut.get().file(), note);
+            if (options.form() == Form.PIPED) {
+                note = String.join("\n", options.omissions(list, 0));
             }
-            return new LocalReply(
-                    0,
-                    String.join("\n", known),
-                    options.form() == Form.PIPED ? String.join("\n", options.omissions(list, 0)) : note);
+            SnapshotJobs snapshots = new SnapshotJobs(jobs);
+            JobStatus status = list.entries().getFirst().status();
+            boolean tellsOfResults = options.form() != Form.JSON
+                    && status != null
+                    && snapshots.mayHaveSnapshot(status.job().parts().getFirst());
+            if (isOthers || !jobs.isClientCurrent() || (!tellsOfResults && (!isDetailed || cut.isEmpty()))) {
+                return new LocalReply(0, String.join("\n", known), note);
+            }
+            ClientSteps steps = withWholeCommand(known, cut.map(JobRecord.JobCommand::file), note);
+            return snapshots.report(list.entries(), steps).reply();
         }
         return new ClientSteps()
                 .forward(
@@ -289,19 +295,17 @@ public record JobsAction(
     }
 
     /** A record only has the beginning of a long command, so the client reads it from the job file. */
-    private static LocalReply withWholeCommand(List<String> details, String file, String note) {
+    private static ClientSteps withWholeCommand(List<String> details, Optional<String> file, String note) {
         ClientSteps steps = new ClientSteps();
-        if (!note.isEmpty()) {
-            steps.warn(note);
-        }
+        note.lines().forEach(steps::warn);
         for (String line : details) {
-            if (line.startsWith(JobDetail.COMMAND)) {
-                steps.printCommand(file, JobDetail.COMMAND, line);
+            if (line.startsWith(JobDetail.COMMAND) && file.isPresent()) {
+                steps.printCommand(file.get(), JobDetail.COMMAND, line);
             } else {
                 steps.print(List.of(line));
             }
         }
-        return steps.reply();
+        return steps;
     }
 
     /** Empty unless it's the caller's job, and waits behind others of theirs. */

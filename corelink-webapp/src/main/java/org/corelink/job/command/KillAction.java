@@ -185,7 +185,13 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
                         .exitCode(CommandException.FAILED);
             }
         }
-        return steps.reply();
+        return new SnapshotJobs(jobs)
+                .report(
+                        ids.stream()
+                                .flatMap(id -> Stream.ofNullable(entries.get(id)))
+                                .toList(),
+                        steps)
+                .reply();
     }
 
     private static String ended(String job, JobRecord record, Instant since) {

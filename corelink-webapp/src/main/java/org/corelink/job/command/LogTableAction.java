@@ -132,8 +132,11 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         if (hasSingles) {
             steps.addLogSource("singles", List.of());
         }
-        return steps.printLogTable(arguments.has(CommandSyntax.JSON) ? "json" : "text", lines(), follows)
-                .reply();
+        steps.printLogTable(arguments.has(CommandSyntax.JSON) ? "json" : "text", lines(), follows);
+        if (lines().equals("1") && !follows) {
+            new SnapshotJobs(jobs).report(entries, steps);
+        }
+        return steps.reply();
     }
 
     /** A rerun is a sweep of its own, so the table would silently lack its result. */

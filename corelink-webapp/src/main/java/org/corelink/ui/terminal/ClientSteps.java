@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
+import org.corelink.gossip.NodeId;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.PrintableText;
 import org.corelink.shared.text.CommandStyle;
@@ -169,6 +170,25 @@ public final class ClientSteps {
     /** Prints the label and the command in a job file, or else the fallback. */
     public ClientSteps printCommand(String file, String label, String fallback) {
         return add("command", Stream.of(file, label, fallback));
+    }
+
+    /**
+     * Names jobs of one node that may have a snapshot, for {@code lib/snapshot-steps}.
+     *
+     * @param node empty if it's another node, and must not be asked
+     */
+    public ClientSteps snapshots(NodeId id, Optional<NodeView> node, List<String> jobs) {
+        List<String> place = List.of(id.value(), "", "");
+        try {
+            if (node.isPresent() && node.get().self()) {
+                place = List.of("", "", "");
+            } else if (node.isPresent()) {
+                place = List.of(id.value(), SshTarget.require(node.get()), SshTarget.address(node.get()));
+            }
+        } catch (CommandException e) {
+            // The node moves its results by itself.
+        }
+        return add("snapshots", Stream.concat(place.stream(), jobs.stream()));
     }
 
     /** The reruns that follow get these {@code --OPTION=VALUE}. */

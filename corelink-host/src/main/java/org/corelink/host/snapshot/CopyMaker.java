@@ -1,0 +1,86 @@
+package org.corelink.host.snapshot;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import org.corelink.node.exec.BinaryProgram;
+import org.corelink.shared.Impure;
+import org.corelink.shared.files.FileErrors;
+
+/**
+ * Finds or writes the copy for a job. A user's jobs share a copy if their code and its {@link GitState} are equal. A rerun stays in its
+ * predecessor's copy if that has its code, and otherwise only shares one with other reruns from there.
+ */
+@Impure
+record CopyMaker(CopyWriter writer, String uid) {
+    private static final int SHORT_COMMIT_DIGITS = 7;
+    private static final int HASH_DIGITS = 10;
+
+    /** @param variables what the job needs for its environment, as {@code NAME=VALUE}. {@code PYTHONPATH} is added to its own */
+    record Result(Copy copy, List<String> variables) {}
+
+    /** @param former the name of the predecessor's copy; empty unless it's a rerun */
+    Result make(Project project, JobFields job, String former) throws SnapshotException {
+        CopyPlan plan = CopyPlan.of(project, job.outputs());
+        GitState git = GitState.read(project.tree(), project.root());
+        plan.addGitFiles("", git.files());
+        for (String submodule : plan.submodules()) {
+            plan.addGitFiles(
+                    submodule,
+                    GitState.read(project.tree(), project.file(submodule)).files());
+        }
+        String state = plan.hasUntracked() || git.isDirty() ? "-dirty." : ".";
+        String name = git.commit().substring(0, SHORT_COMMIT_DIGITS) + state + job.node() + "." + hash(plan);
+        Optional<String> poetry = new Poetry(project, plan, job).environment();
+        EditableInstalls.Imports imports = new EditableInstalls(project, plan, job).imports(poetry);
+        imports.warning().ifPresent(SnapshotMain::note);
+        new OriginalCodeWarnings(project, plan, job).all().forEach(SnapshotMain::note);
+        SortedMap<String, Entry> entries = plan.withNeighbors(project);
+        Copy copy = choose(new Copy(project.tree(), project.root(), name), former, entries);
+        if (copy.isComplete()) {
+            writer.prepare(project.root());
+            new CopyLinks(copy).update(entries);
+        } else {
+            writer.write(copy, entries, git.commit());
+        }
+        List<String> variables = new ArrayList<>();
+        poetry.ifPresent(environment -> variables.add("VIRTUAL_ENV=" + environment));
+        if (!imports.directories().isEmpty()) {
+            variables.add("PYTHONPATH=" + EditableInstalls.searchPath(copy.directory(), imports.directories()));
+        }
+        return new Result(copy, variables);
+    }
+
+    /** Equal for a user's equal code. Until Java has compiled its own SHA-1, that takes several times as long. */
+    private String hash(CopyPlan plan) throws SnapshotException {
+        List<String> input = new ArrayList<>(List.of(uid + "\0"));
+        input.addAll(plan.identity());
+        String reason = "it has failed";
+        try {
+            BinaryProgram.Result result = BinaryProgram.run(List.of("sha1sum"), input, System.err);
+            if (result.exitCode() == 0) {
+                return result.output().substring(0, HASH_DIGITS);
+            }
+        } catch (IOException e) {
+            reason = FileErrors.reason(e);
+        }
+        throw new SnapshotException("Can't run sha1sum: " + reason + ". Check that coreutils is installed.");
+    }
+
+    /** One that can be reused, or that doesn't exist yet. */
+    private static Copy choose(Copy first, String former, SortedMap<String, Entry> entries) throws SnapshotException {
+        if (former.startsWith(first.name()) && first.sibling(former).isReusable(entries)) {
+            return first.sibling(former);
+        }
+        String name =
+                first.name() + (former.isEmpty() ? "" : "-r" + HexFormat.of().toHexDigits(former.hashCode()));
+        Copy copy = first.sibling(name);
+        for (int number = 2; copy.tree().stat(copy.directory()).exists() && !copy.isReusable(entries); number++) {
+            copy = first.sibling(name + "-" + number);
+        }
+        return copy;
+    }
+}

@@ -1,0 +1,172 @@
+package org.corelink.host.snapshot;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Decides which of the files that a copy's jobs have written move to the project, so that it ends up as it would without the snapshot.
+ *
+ * <ol>
+ *   <li>A result is what Git ignores, or what has taken the place of one of CoreLink's links. A directory that only has results is one.
+ *   <li>What was {@linkplain BuildOutput built} from the copy's code stays.
+ *   <li>A file that has replaced a link also replaces the original, unless that was written later.
+ *   <li>If the project has any other result's name, that result stays, with all others below the same new directory.
+ * </ol>
+ */
+final class ResultPlan {
+    /**
+     * @param destination in the project, or in the former copy that its link led to
+     * @param programs the compiled files in it
+     */
+    record Move(String path, String destination, List<String> programs) {}
+
+    private final Copy copy;
+    private final FileTree tree;
+    private final SortedMap<String, String> links;
+    private final List<String> created;
+    private final Set<String> ignored = new HashSet<>();
+
+    /** The contents of the new directories that Git doesn't ignore. */
+    private final Map<String, List<String>> children = new HashMap<>();
+
+    private final List<Move> moves = new ArrayList<>();
+    private final List<String> built = new ArrayList<>();
+    private final List<String> taken = new ArrayList<>();
+
+    ResultPlan(Copy copy) throws SnapshotException {
+        this.copy = copy;
+        tree = copy.tree();
+        links = copy.links();
+        Map<String, Entry> entries = copy.readEntries();
+        created = new ArrayList<>(copy.otherPaths(entries));
+        links.keySet().stream()
+                .filter(path -> entries.get(path) instanceof Entry.CopiedFile)
+                .forEach(created::add);
+        created.removeIf(path -> entries.get(path) instanceof Entry.Original original
+                && !original.fallback().isEmpty()
+                && copy.target(path).equals(original.fallback()));
+        findIgnored();
+        created.forEach(this::decide);
+    }
+
+    /** Asks Git once for each depth, and never enters what it ignores. */
+    private void findIgnored() throws SnapshotException {
+        List<String> level = created;
+        while (!level.isEmpty()) {
+            List<String> open = level.stream().filter(path -> !isOurLink(path)).toList();
+            ignored.addAll(tree.findIgnored(copy.directory(), open));
+            List<String> next = new ArrayList<>();
+            for (String path : open) {
+                if (!isResult(path)
+                        && tree.lstat(copy.file(path)).isDirectory()
+                        && !BuildOutput.isEnvironment(tree, copy.file(path))) {
+                    List<String> inside = ProjectCode.children(tree, copy.directory(), path);
+                    children.put(path, inside);
+                    next.addAll(inside);
+                }
+            }
+            level = next;
+        }
+    }
+
+    private boolean isOurLink(String path) {
+        String target = copy.target(path);
+        return target.equals(copy.original(path)) || target.equals(links.get(path));
+    }
+
+    private boolean isResult(String path) {
+        return ignored.contains(path) || links.containsKey(path);
+    }
+
+    private List<String> resultsIn(String path) {
+        List<String> inside = children.get(path);
+        if (inside == null) {
+            boolean exists = tree.lstat(copy.file(path)).exists();
+            return exists && isResult(path) && !isOurLink(path) ? List.of(path) : List.of();
+        }
+        List<String> results =
+                inside.stream().flatMap(child -> resultsIn(child).stream()).toList();
+        boolean hasOnlyResults = !inside.isEmpty() && results.equals(inside);
+        return hasOnlyResults && !tree.lstat(copy.original(path)).exists() ? List.of(path) : results;
+    }
+
+    private void decide(String path) {
+        List<Move> together = new ArrayList<>();
+        for (String result : resultsIn(path)) {
+            BuildOutput output = BuildOutput.in(copy, result);
+            if (output.isBuilt()) {
+                built.add(result);
+            } else {
+                together.add(new Move(result, destination(result), output.programs()));
+            }
+        }
+        if (together.stream().allMatch(move -> isFree(move.path(), tree.lstat(copy.file(move.path()))))) {
+            moves.addAll(together);
+        } else {
+            taken.add(path);
+        }
+    }
+
+    private String destination(String path) {
+        String target = copy.follow(links.getOrDefault(path, copy.original(path)));
+        return tree.lstat(target).exists() ? target : copy.original(path);
+    }
+
+    /** After an interrupted move, both names can be the same file. */
+    private boolean isFree(String path, FileInfo result) {
+        FileInfo original = tree.lstat(destination(path));
+        if (!original.exists() || original.isSameFile(result)) {
+            return true;
+        }
+        boolean areFiles = !original.isDirectory() && !result.isDirectory();
+        return links.containsKey(path) && areFiles && original.modifiedNanos() <= result.changedNanos();
+    }
+
+    List<Move> moves() {
+        return moves;
+    }
+
+    /** A job that has renamed a link meant the original. These are the originals, by their new paths. */
+    SortedMap<String, String> renamedOriginals() {
+        Set<String> unlinked = new HashSet<>();
+        links.forEach((path, target) -> {
+            if (!isOurLink(path)) {
+                unlinked.add(target);
+            }
+        });
+        SortedMap<String, String> renamed = new TreeMap<>();
+        for (String path :
+                created.stream().flatMap(each -> resultsIn(each).stream()).toList()) {
+            String original = copy.follow(copy.target(path));
+            FileInfo info = tree.lstat(original);
+            if (unlinked.remove(copy.target(path)) && info.exists()) {
+                FileInfo replaced = tree.lstat(destination(path));
+                boolean replacesFile = links.containsKey(path) && !replaced.isDirectory() && !info.isDirectory();
+                if (!replaced.exists() || replacesFile) {
+                    renamed.put(path, original);
+                }
+            }
+        }
+        return renamed;
+    }
+
+    /** Says what stays in the copy, and why. */
+    List<String> notes(String place) {
+        List<String> notes = new ArrayList<>();
+        if (!taken.isEmpty()) {
+            notes.add("Warning: The project already has these names, so the results stay in " + place + ": "
+                    + Names.listSome(taken));
+        }
+        if (!built.isEmpty()) {
+            notes.add("These environments or programs were built from the frozen code, so they stay in " + place + ": "
+                    + Names.listSome(built));
+        }
+        return notes;
+    }
+}
