@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsPrograms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,39 +11,18 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The copies of {@code run --snapshot}, with real Git and without a server. In a script, {@code snap} runs a command in one. */
+/** The copies of {@code run --snapshot}. */
 @NeedsPrograms("git")
 class SnapshotIT {
-    private static final String START = """
-        export HOME=$1 XDG_RUNTIME_DIR=$1 GIT_CONFIG_NOSYSTEM=1 PATH=/usr/bin:/bin
-        export GIT_{AUTHOR,COMMITTER}_NAME=Test GIT_{AUTHOR,COMMITTER}_EMAIL=test@example.org
-        unset PYTHONPATH VIRTUAL_ENV CONDA_PREFIX
-        export IMAGE=$2; tool=$IMAGE/lib/snapshot
-        snap() { "$0/src/test/sh/run-in-snapshot" "$@" 2> >(grep -v 'is frozen in' >&2); local code=$?; wait; return $code; }
-        copies() { ls "$HOME"/project/.corelink-snapshots 2>/dev/null | wc -l; }
-        mkdir -p ~/project; cd ~/project
-        """;
-
     @TempDir
     private Path home;
 
-    /** The output with its errors, and the exit code. */
     private String attempt(String script) throws IOException, InterruptedException {
-        return Shell.run(List.of(
-                        "bash",
-                        "-c",
-                        START + script,
-                        Path.of("").toAbsolutePath().toString(),
-                        home.toString(),
-                        AssembledImage.FOLDER.toString()))
-                .replace(home.toString(), "~")
-                .replaceAll("\\.corelink-snapshots/[0-9a-f]{7}[\\w.-]*+", "COPY");
+        return new SnapshotScript(home).attempt(script);
     }
 
     private String run(String script) throws IOException, InterruptedException {
-        String output = attempt("set -e; " + script);
-        assertThat(output.lines().toList().getLast()).as(output).isEqualTo("0");
-        return output.substring(0, output.length() - 1).strip();
+        return new SnapshotScript(home).run(script);
     }
 
     @BeforeEach
@@ -76,7 +53,7 @@ class SnapshotIT {
             snap sh -c 'git rev-parse --show-toplevel; git log -1 --format=%s; git status -s; git add src; echo kept >result'
             state | cmp - ~/before
             git clean -qfdx; cat .corelink-snapshots/*/result
-            """)).isEqualTo("~/project/COPY\nfirst\n?? new.py\nkept");
+            """)).isEqualTo("~/project/COPY\nfirst\nA  new.py\nkept");
     }
 
     @ParameterizedTest
@@ -157,12 +134,12 @@ class SnapshotIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        echo $PWD/src >$site/a.pth; snap true                        | PYTHONPATH=~/project/src
-        echo "M = {'a': '$PWD/src/model'}" >$site/__editable___a.py; snap true | PYTHONPATH=~/project/src
-        echo $PWD >$site/a.pth; snap true src/model.py               | PYTHONPATH=~/project
-        echo $PWD/src >$site/a.pth; snap true src/model.py           | ``
-        echo $PWD/src >$site/a.pth; snap PYTHONPATH=src true         | ``
-        echo $PWD-2/src >$site/a.pth; snap true                      | ``
+        echo $PWD/src >$site/a.pth; mkdir $site/model; snap true     | hide the installed model. To accept that, put this in front of the command: PYTHONPATH=~/project/src
+        echo $PWD/src >$site/a.pth; touch src/queue.py $site/../queue.py; snap true | hide the installed queue
+        echo $PWD/src >$site/a.pth; mkdir $site/model; snap PYTHONPATH=src true | ``
+        echo "M = {'a': '$PWD/src'}" >$site/__editable___a.py; snap true | PYTHONPATH can't lead to it
+        mkdir o; truncate -s 11M o/model; touch o/state; snap true   | half of an earlier result. If they have results, add them to .gitignore: o
+        mkdir -p o/__pycache__; touch o/a.py src/a.log; snap true    | ``
         touch data/run.py; snap true data/run.py                     | data/run.py is ignored by Git
         touch ~/run.py; snap true ../run.py                          | is outside the project
         touch data/__init__.py; snap true                            | jobs use the original: data
@@ -180,6 +157,66 @@ class SnapshotIT {
         String output =
                 run("export VIRTUAL_ENV=~/env; site=~/env/lib/python3.12/site-packages; mkdir -p $site; " + script);
         assertThat(output).contains(warning).hasLineCount(warning.isEmpty() ? 0 : 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        echo $PWD/src >$site/a.pth; snap env                       | PYTHONPATH=~/project/COPY/src
+        echo $PWD/src >$site/a.pth; PYTHONPATH=/x snap env         | PYTHONPATH=/x:~/project/COPY/src
+        echo $PWD/src >$site/a.pth; snap PYTHONPATH=/x env         | PYTHONPATH=/x:~/project/COPY/src
+        echo $PWD/src >$site/a.pth; snap PYTHONPATH=src env        | PYTHONPATH=src
+        echo "M = {'model': '$PWD/src/model'}" >$site/__editable___a.py; snap env | PYTHONPATH=~/project/COPY/src
+        echo $PWD >$site/a.pth; mkdir $site/data; snap env         | PYTHONPATH=~/project/COPY
+        echo $PWD/src >$site/a.pth; snap env -u src/model.py       | ``
+        echo $PWD-2/src >$site/a.pth; snap env                     | ``
+        mkdir -p src/.venv; touch src/{pyproject.toml,.venv/pyvenv.cfg}; cd src; snap env | UV_NO_SYNC=1
+        touch pyproject.toml; snap UV_PROJECT_ENVIRONMENT=~/env env | UV_NO_SYNC=1
+        touch pyproject.toml; snap env                             | ``
+        mkdir .pixi; echo .pixi >>.gitignore; snap env             | PIXI_NO_INSTALL=true PIXI_FROZEN=true
+        mkdir .pixi; echo .pixi >>.gitignore; snap PIXI_LOCKED=true env | PIXI_NO_INSTALL=true
+        """)
+    void jobGetsWhatItsEnvironmentNeeds(String script, String variables) throws Exception {
+        assertThat(run("export VIRTUAL_ENV=~/env; site=~/env/lib/python3.12/site-packages; mkdir -p $site; " + script)
+                        .lines()
+                        .filter(line -> line.matches("(PYTHONPATH=|UV_NO|PIXI_[NF]|corelink:).*")))
+                .containsExactly(variables.isEmpty() ? new String[0] : variables.split(" "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        git tag -am v1 v1; git commit -qm second --allow-empty
+        snap true; git tag v2; git checkout -qb other
+        git tag v1; git checkout -q --detach; touch new.py; git add new.py
+        git tag v1; git commit -qm second --allow-empty; git tag v2; git clone -q --depth 1 file://$PWD ~/flat; cd ~/flat
+        git tag v1; git worktree add -qb side ~/other; cd ~/other
+        git tag v1; git remote add origin git@example.org:a/b.git; git remote add 'x.y' 'ssh://git@example.org/a "b'
+        git tag v1; git clone -q . ~/lib; git -C ~/lib commit -qm own --allow-empty; git -c protocol.file.allow=always submodule -q add ~/lib lib; git commit -qm lib; cd lib; git tag v3; cd ..
+        """)
+    void gitSaysWhatItDoesInTheProject(String history) throws Exception {
+        String ask = "for d in . $(ls -d lib 2>/dev/null); do cd $d; git describe --tags --dirty; git log --format=%H;"
+                + " git rev-parse --abbrev-ref HEAD; git tag; git remote -v; git status -s; done";
+        assertThat(run(history + "; diff <(sh -c '" + ask + "') <(snap sh -c '" + ask + "')"))
+                .isEmpty();
+    }
+
+    @Test
+    void remoteHasNoCredentialsAndCannotBePulled() throws Exception {
+        assertThat(run("""
+            git clone -q . ~/newer; git -C ~/newer rm -q src/model.py; git -C ~/newer commit -qm second
+            git remote add origin ~/newer; git remote add a https://me:se@cret@example.org/a?token=secret
+            git remote add b https://secret@example.org/b@2; git remote add c ssh://git:secret@example.org/c
+            snap sh -c 'git pull origin HEAD >/dev/null 2>&1; cat src/model.py; for r in a b c; do git remote get-url $r; done'
+            ! grep -r cret .corelink-snapshots
+            """).lines())
+                .containsExactly("old", "https://example.org/a", "https://example.org/b@2", "ssh://git@example.org/c");
+    }
+
+    @Test
+    void directoriesDoNotCountAsFiles() throws Exception {
+        assertThat(attempt("""
+            mkdir few many; (cd many; seq 300 | xargs mkdir; seq 49800 | awk '{ print $1 % 300 + 1 "/" $1 }' | xargs touch)
+            snap echo fits; (cd few; seq 300 | xargs touch); snap true
+            """)).startsWith("fits\n").contains("50,000 files", "Most of it is in many.");
     }
 
     @ParameterizedTest
@@ -204,24 +241,26 @@ class SnapshotIT {
         assertThat(run("""
             truncate -s 11M weights; git add weights; git commit -qm weights
             cp -a ~/project ~/stale; git mv src/model.py src/net.py; echo new >src/net.py; truncate -s 12M weights
-            git commit -qam second; mkdir logs
+            echo later >>.gitignore; git commit -qam second; git tag -am v1 v1 HEAD~; mkdir logs
             copy=$(snap pwd); $tool send $copy >~/sent
-            cd; rm -rf project; mv stale project; cd project; echo theirs >data/train; mkdir own
+            cd; rm -rf project; mv stale project; cd project; echo theirs >data/train; mkdir own later; touch later/a
             head -c -9 ~/sent | $tool receive $copy 2>&1 || copies
-            $tool receive $copy <~/sent; $tool link $copy
-            cd $copy; ls src; cat src/net.py data/train; readlink own; git log --format=%s; git status -s; ls -d logs
+            $tool receive $copy <~/sent; $tool link $copy; echo
+            cd $copy; ls src; cat src/net.py data/train; readlink own; git log --format=%s; git describe --abbrev=0; git status -s; ls -d logs later/a
             """).lines())
                 .containsExactly(
                         "corelink: The snapshot is incomplete or damaged. Submit the job again.",
                         "0",
                         "warning Large files don't travel, and these are missing or have another size there: weights",
-                        "results outputs",
                         "net.py",
                         "new",
                         "theirs",
                         "~/project/own",
                         "second",
-                        "?? own",
+                        "weights",
+                        "first",
+                        "v1",
+                        "later/a",
                         "logs");
     }
 }

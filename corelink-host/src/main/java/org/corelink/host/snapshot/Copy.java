@@ -91,17 +91,23 @@ record Copy(FileTree tree, String root, String name) {
         return tree.linkTarget(file(path));
     }
 
-    /** Follows a file from copy to copy, up to where it's now. */
+    /** Whether it's a link that CoreLink has made, and no job has renamed. */
+    boolean isOurLink(String path, Map<String, String> links) {
+        String target = target(path);
+        return target.equals(original(path)) || target.equals(links.get(path));
+    }
+
+    /** Follows CoreLink's links from copy to copy, up to where a file is now. */
     String follow(String file) {
-        String path = file;
-        while (Names.isWithin(path, root + "/" + Names.SNAPSHOTS)) {
-            String target = tree.linkTarget(path);
-            if (!target.startsWith(root + "/") || !tree.stat(path).exists()) {
-                break;
-            }
-            path = target;
+        String snapshots = root + "/" + Names.SNAPSHOTS;
+        if (!file.startsWith(snapshots + "/") || !tree.stat(file).exists()) {
+            return file;
         }
-        return path;
+        Copy owner = sibling(Names.first(Names.relative(file, snapshots)));
+        String path = Names.relative(file, owner.directory());
+        String target = owner.target(path);
+        boolean isOurs = target.equals(original(path)) || (!target.isEmpty() && owner.isOurLink(path, owner.links()));
+        return isOurs ? follow(target) : file;
     }
 
     /** Whether a copied file is still as it was. */

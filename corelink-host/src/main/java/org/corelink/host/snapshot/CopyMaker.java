@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import org.corelink.node.exec.BinaryProgram;
@@ -35,7 +36,11 @@ record CopyMaker(CopyWriter writer, String uid) {
         String state = plan.hasUntracked() || git.isDirty() ? "-dirty." : ".";
         String name = git.commit().substring(0, SHORT_COMMIT_DIGITS) + state + job.node() + "." + hash(plan);
         Optional<String> poetry = new Poetry(project, plan, job).environment();
-        EditableInstalls.Imports imports = new EditableInstalls(project, plan, job).imports(poetry);
+        EditableInstalls installs = new EditableInstalls(project, plan, job);
+        List<String> environments =
+                installs.environments(poetry).stream().map(project::resolve).toList();
+        plan.addGitFiles("", Map.of(InstallRepair.ENVIRONMENTS, Names.terminate(environments)));
+        EditableInstalls.Imports imports = installs.imports(environments);
         imports.warning().ifPresent(SnapshotMain::note);
         new OriginalCodeWarnings(project, plan, job).all().forEach(SnapshotMain::note);
         SortedMap<String, Entry> entries = plan.withNeighbors(project);

@@ -104,19 +104,17 @@ record CopyRepository(Copy copy, String path, SortedMap<String, Entry> entries) 
     }
 
     private void completeIndex() throws SnapshotException {
-        String linked = Names.split(git().output("ls-files", "-z").orElse("")).stream()
+        List<String> linked = Names.split(git().output("ls-files", "-z").orElse("")).stream()
                 .filter(name -> isLinked(Names.join(path, name)))
-                .map(name -> name + "\0")
-                .collect(Collectors.joining());
+                .toList();
         if (!linked.isEmpty()) {
-            var _ = git().attempt(linked, "update-index", "-z", "--skip-worktree", "--stdin");
+            var _ = git().attempt(Names.terminate(linked), "update-index", "-z", "--skip-worktree", "--stdin");
         }
-        String added = Names.split(stored(GitState.ADDED)).stream()
+        List<String> added = Names.split(stored(GitState.ADDED)).stream()
                 .filter(name -> entries.get(Names.join(path, name)) instanceof Entry.CopiedFile)
-                .map(name -> name + "\0")
-                .collect(Collectors.joining());
+                .toList();
         if (!added.isEmpty()) {
-            var _ = git().attempt(added, "update-index", "-z", "--add", "--stdin");
+            var _ = git().attempt(Names.terminate(added), "update-index", "-z", "--add", "--stdin");
         }
     }
 

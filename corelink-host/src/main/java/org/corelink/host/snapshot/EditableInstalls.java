@@ -19,6 +19,7 @@ import org.corelink.shared.text.ShellWord;
 record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
     private static final String PACKAGE_FILE = "/__init__.py";
     private static final Pattern MAPPING = Pattern.compile("(?:['\"]([\\w.]++)['\"]: *+)?['\"](/[^'\"\\n]++)(?=['\"])");
+    private static final Pattern IN_COPY = Pattern.compile("/\\.corelink-snapshots/[\\w.-]++");
     private static final Pattern SHORT_OPTION = Pattern.compile("-\\w++");
     private static final Pattern VERSION = Pattern.compile("[0-9.]*+");
 
@@ -31,11 +32,11 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
     /** @param isRenamed whether a package has another name than its directory, so that no path leads to it */
     private record Source(String directory, String environment, boolean isRenamed) {}
 
-    Imports imports(Optional<String> poetry) {
+    Imports imports(List<String> environments) {
         Set<String> searchedFirst = searchedFirst();
         Set<String> directories = new LinkedHashSet<>();
         Optional<String> warning = Optional.empty();
-        for (Source source : sources(poetry)) {
+        for (Source source : sources(environments)) {
             String directory = source.directory();
             if (!plan.isCopied(directory) || (searchedFirst.contains(directory) && !source.isRenamed())) {
                 continue;
@@ -56,8 +57,8 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
         if (source.isRenamed() || project.file(source.directory()).contains(":")) {
             return Optional.of("PYTHONPATH can't lead to it, because of its directory's name.");
         }
-        Set<String> hidden = new ImportConflicts(project.tree())
-                .between(project.file(source.directory()), project.resolve(source.environment()));
+        Set<String> hidden =
+                new ImportConflicts(project.tree()).between(project.file(source.directory()), source.environment());
         if (hidden.isEmpty()) {
             return Optional.empty();
         }
@@ -107,11 +108,12 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
     }
 
     /** A path file has a directory on each line, and an import hook has each package's own in quotes. */
-    private List<Source> sources(Optional<String> poetry) {
+    private List<Source> sources(List<String> environments) {
         List<Source> sources = new ArrayList<>();
-        for (String environment : environments(poetry)) {
-            for (String file : installFiles(project.resolve(environment))) {
-                String text = project.tree().readOrEmpty(file);
+        for (String environment : environments) {
+            for (String file : installFiles(project.tree(), environment)) {
+                // A running job can have installed the project from its copy.
+                String text = IN_COPY.matcher(project.tree().readOrEmpty(file)).replaceAll("");
                 text.lines()
                         .filter(this::isInProject)
                         .flatMap(line -> project.locate(line).stream())
@@ -141,11 +143,12 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
         return project.locate(parent).map(directory -> new Source(directory, environment, isRenamed));
     }
 
-    private List<String> installFiles(String environment) {
-        return children(environment + "/lib")
+    /** The files of an environment that can name the directory of an editable install. */
+    static List<String> installFiles(FileTree tree, String environment) {
+        return children(tree, environment + "/lib")
                 .filter(directory -> Names.last(directory).startsWith("python"))
                 .flatMap(directory -> Stream.of(directory + "/site-packages", directory + "/dist-packages"))
-                .flatMap(this::children)
+                .flatMap(directory -> children(tree, directory))
                 .filter(file -> file.endsWith(".pth")
                         || file.endsWith(".egg-link")
                         || (file.endsWith(".py") && Names.last(file).contains("editable")))
@@ -156,7 +159,7 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
         return Names.isWithin(path, project.root()) || Names.isWithin(path, project.realRoot());
     }
 
-    private Set<String> environments(Optional<String> poetry) {
+    Set<String> environments(Optional<String> poetry) {
         String home = job.variable("HOME");
         Set<String> all = new LinkedHashSet<>();
         Stream.of("VIRTUAL_ENV", "CONDA_PREFIX", "UV_PROJECT_ENVIRONMENT")
@@ -177,13 +180,13 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
                 .filter(path -> job.words().contains(path) || job.words().contains(Names.last(path)))
                 .forEach(all::add);
         poetry.ifPresent(all::add);
-        children(project.file(".pixi/envs")).forEach(all::add);
+        children(project.tree(), project.file(".pixi/envs")).forEach(all::add);
         all.add(home + "/.local");
         all.remove("");
         return all;
     }
 
-    private Stream<String> children(String directory) {
-        return project.tree().list(directory).stream().map(name -> directory + "/" + name);
+    private static Stream<String> children(FileTree tree, String directory) {
+        return tree.list(directory).stream().map(name -> directory + "/" + name);
     }
 }

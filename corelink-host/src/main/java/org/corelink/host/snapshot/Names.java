@@ -50,6 +50,11 @@ final class Names {
         return path.substring(Math.min(path.length(), directory.length() + 1));
     }
 
+    /** Ends each field with a zero byte. */
+    static String terminate(List<String> fields) {
+        return fields.isEmpty() ? "" : String.join("\0", fields) + "\0";
+    }
+
     /** The fields of a text in which each ends with a zero byte. */
     static List<String> split(String text) {
         List<String> fields = List.of(text.split("\0", -1));

@@ -26,7 +26,7 @@ record Project(FileTree tree, String root, String realRoot, String jobDirectory)
 
     /** The absolute form of a path that the job names. */
     String resolve(String typed) {
-        return typed.startsWith("/") ? typed : file(jobDirectory + "/" + typed);
+        return typed.startsWith("/") ? typed : file(Names.join(jobDirectory, typed));
     }
 
     /** Where a path that the job names leads within the project; empty if it leads elsewhere. */

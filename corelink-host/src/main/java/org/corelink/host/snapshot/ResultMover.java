@@ -24,11 +24,15 @@ record ResultMover(Copy copy, String place) {
     /** Stores what the user should know in {@link Copy#NOTES}. If this throws, it's worth another attempt. */
     void move() throws SnapshotException {
         ResultPlan plan = new ResultPlan(copy);
-        if (!plan.renamedOriginals().isEmpty()) {
-            plan.renamedOriginals().forEach(this::takeBack);
+        Map<String, String> renamed = plan.renamedOriginals();
+        for (Map.Entry<String, String> each : renamed.entrySet()) {
+            takeBack(copy.file(each.getKey()), each.getValue());
+        }
+        if (!renamed.isEmpty()) {
             plan = new ResultPlan(copy);
         }
         List<String> notes = new ArrayList<>(plan.notes(place));
+        notes.addAll(new InstallRepair(copy).repair());
         List<String> failed = new ArrayList<>();
         List<String> elsewhere = new ArrayList<>();
         String reason = "";
@@ -74,16 +78,19 @@ record ResultMover(Copy copy, String place) {
                 + " again.");
     }
 
-    /** Puts an original in the place of its renamed link, from where it moves like any result. If that fails, the link moves instead. */
-    private void takeBack(String path, String original) {
+    /** Puts an original in the place of its renamed link, from where it moves like any result. */
+    private void takeBack(String link, String original) throws SnapshotException {
         try {
-            if (copy.tree().lstat(original).isDirectory()) {
-                Files.delete(Disk.path(copy.file(path)));
+            FileInfo info = copy.tree().inspect(original);
+            if (info.device() != copy.tree().inspect(link).device()) {
+                return;
             }
-            Disk.rename(original, copy.file(path));
+            if (info.isDirectory()) {
+                Files.delete(Disk.path(link));
+            }
+            Disk.rename(original, link);
         } catch (IOException e) {
-            SnapshotMain.note("Warning: Can't rename " + original + " to " + path + " as the job did: "
-                    + FileErrors.reason(e) + ". It keeps its name.");
+            throw failure(Names.last(link), FileErrors.reason(e));
         }
     }
 

@@ -1,6 +1,8 @@
 package org.corelink.host.snapshot;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +27,9 @@ final class ResultPlan {
      * @param programs the compiled files in it
      */
     record Move(String path, String destination, List<String> programs) {}
+
+    private static final int MAX_SEARCHED = 20_000;
+    private static final int MAX_PER_DIRECTORY = 2_000;
 
     private final Copy copy;
     private final FileTree tree;
@@ -76,8 +81,7 @@ final class ResultPlan {
     }
 
     private boolean isOurLink(String path) {
-        String target = copy.target(path);
-        return target.equals(copy.original(path)) || target.equals(links.get(path));
+        return copy.isOurLink(path, links);
     }
 
     private boolean isResult(String path) {
@@ -132,28 +136,39 @@ final class ResultPlan {
         return moves;
     }
 
-    /** A job that has renamed a link meant the original. These are the originals, by their new paths. */
+    /** A job that has renamed a link meant the original. These are the originals, by their new paths. The search for those has a limit. */
     SortedMap<String, String> renamedOriginals() {
         Set<String> unlinked = new HashSet<>();
         links.forEach((path, target) -> {
-            if (!isOurLink(path)) {
+            if (!isOurLink(path) && tree.lstat(target).exists()) {
                 unlinked.add(target);
             }
         });
         SortedMap<String, String> renamed = new TreeMap<>();
-        for (String path :
-                created.stream().flatMap(each -> resultsIn(each).stream()).toList()) {
-            String original = copy.follow(copy.target(path));
-            FileInfo info = tree.lstat(original);
-            if (unlinked.remove(copy.target(path)) && info.exists()) {
-                FileInfo replaced = tree.lstat(destination(path));
-                boolean replacesFile = links.containsKey(path) && !replaced.isDirectory() && !info.isDirectory();
-                if (!replaced.exists() || replacesFile) {
-                    renamed.put(path, original);
-                }
+        Deque<String> open = new ArrayDeque<>(created);
+        for (int count = 0; count < MAX_SEARCHED && !open.isEmpty() && !unlinked.isEmpty(); count++) {
+            String path = open.removeFirst();
+            String target = copy.target(path);
+            if (target.isEmpty() || isOurLink(path)) {
+                tree.list(copy.file(path), MAX_PER_DIRECTORY).forEach(name -> open.addLast(path + "/" + name));
+            } else if (unlinked.remove(target) && staysInProject(path, tree.lstat(copy.follow(target)))) {
+                renamed.put(path, copy.follow(target));
             }
         }
         return renamed;
+    }
+
+    /** Whether an original would get back to the project from its new path. */
+    private boolean staysInProject(String path, FileInfo original) {
+        for (String ancestor : Names.ancestors(path)) {
+            if (isOurLink(ancestor)
+                    || moves.stream().anyMatch(move -> move.path().equals(ancestor))) {
+                return true;
+            }
+        }
+        FileInfo replaced = tree.lstat(destination(path));
+        boolean replacesFile = links.containsKey(path) && !replaced.isDirectory() && !original.isDirectory();
+        return isResult(path) && (!replaced.exists() || replacesFile);
     }
 
     /** Says what stays in the copy, and why. */

@@ -10,7 +10,6 @@ import java.io.OutputStream;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.shared.Impure;
 import org.corelink.shared.files.FileErrors;
@@ -69,7 +68,7 @@ public final class SnapshotMain {
                 return format(new ResultMover(copy, arguments.get(1)).describe());
             }
             case "list" -> {
-                return ResultList.of(copy).stream().map(path -> path + "\0").collect(Collectors.joining());
+                return Names.terminate(ResultList.of(copy));
             }
             default -> throw new SnapshotException("Unknown command " + command + ".");
         }
