@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Real Python, PyTorch, Hydra and Conda in detached jobs: the causes of their failures, and the commands of the manual's recipes. */
+/** Real Python tools in jobs: the causes of their failures, the commands of the manual's recipes, and what they do in a snapshot. */
 @RealPrograms({"pytorch", "hydra", "conda", "projects"})
 class CommonToolsIT {
     private static final String HYDRA = """
@@ -130,45 +130,130 @@ class CommonToolsIT {
                 .contains("(AssertionError)", line.substring(line.indexOf("'hydra")));
     }
 
+    /** A project with a src layout, and what its tools need without a network. */
     private static final String PACKAGE = """
-        git init -q; printf '.venv\\n*.egg-info\\n__pycache__\\n' >.gitignore
+        git init -q; printf '.venv\\n.pixi\\n*.egg-info\\n__pycache__\\n' >.gitignore
         mkdir -p src/lab; echo 'print("frozen code")' >src/lab/__init__.py
-        printf '[project]\\nname = "lab"\\nversion = "1"\\nrequires-python = ">=3.12"\\n' >pyproject.toml
-        export PIP_NO_INDEX=1 UV_OFFLINE=1
+        toml() { printf '%s\\n' "$@" >>pyproject.toml; }
+        toml [project] 'name = "lab"' 'version = "1"' 'requires-python = ">=3.12"'
+        uv_build() { toml [build-system] 'requires = ["uv_build"]' 'build-backend = "uv_build"'; }
+        pixi_tables() {
+            toml [tool.pixi.workspace] "channels = ['$HOME/channel']" "platforms = ['linux-64']" 'conda-pypi-map = {}'
+            toml [tool.pixi.pypi-dependencies] 'lab = {path = ".", editable = true}'
+        }
+        [ -d ~/channel ] || python /opt/jobs/python_channel.py ~/channel
+        export PIP_NO_INDEX=1 UV_OFFLINE=1 CONDA_OFFLINE=1 CONDA_ADD_PIP_AS_PYTHON_DEPENDENCY=0 POETRY_KEYRING_ENABLED=false
+        PATH=$PATH:/mnt/conda/conda-forge/bin PIP='python -m pip install -q --no-build-isolation -e' script=train.py
         """;
 
-    /** The warning's variable is pasted in front of the command. */
+    /** The last line bypasses the tool, which would repair an environment that points to the copy. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-        python -m venv --system-site-packages .venv; . .venv/bin/activate; $PIP . | python train.py
-        mv src/lab .; rmdir src; mkdir tools; mv train.py tools; python -m venv --system-site-packages .venv; .venv/bin/$PIP . | .venv/bin/python tools/train.py
-        printf '[build-system]\\nrequires = ["uv_build"]\\nbuild-backend = "uv_build"\\n' >>pyproject.toml; uv sync -q | uv run train.py
-        conda create -qy --offline -p ~/envs/lab; site=~/envs/lab/lib/python3.12/site-packages; $PIP . --prefix ~/envs/lab; conda="env PYTHONUSERBASE=$HOME/envs/lab" | conda run -p $HOME/envs/lab $conda python train.py
+        python -m venv --system-site-packages .venv; . .venv/bin/activate; $PIP . | python
+        mv src/lab .; rmdir src; mkdir tools; script=tools/train.py; mv train.py tools; python -m venv --system-site-packages .venv; .venv/bin/$PIP . | .venv/bin/python
+        uv_build; uv sync                   | uv run python
+        uv_build; pixi_tables; pixi install | pixi run python
+        poetry install                      | poetry run python
+        conda create -y --solver classic --override-channels -c ~/channel -p ~/.conda/envs/editable python; $PIP . --prefix ~/.conda/envs/editable | conda run --no-capture-output -n editable python
         """)
-    void editableInstallGetsAWarningWhoseRemedyFreezesTheCode(String install, String command) throws IOException {
-        String output = run(
-                "projects",
-                "import time; time.sleep(2); import lab",
-                PACKAGE + "PATH=$PATH:" + GpuFeeder.bin("conda")
-                        + "; PIP='python -m pip install -q --no-build-isolation -e'\n" + install + "\n"
-                        + "remedy=$(corelink run --snapshot " + command + " 2>&1 | sed -n 's/.*of the command: //p')\n"
-                        + "id=$(eval corelink run -d --snapshot $remedy " + command + ")\n"
-                        + "sed -i s/frozen/edited/ $(git ls-files -o --exclude-standard '*__init__.py')\n"
-                        + "corelink wait $id >/dev/null; corelink logs $id | grep code; " + command + " | grep code");
-        assertThat(output).doesNotContain("Warning: /").endsWith("frozen code\nedited code");
+    void editableInstallRunsTheFrozenCodeAndItsEnvironmentIsUnchanged(String install, String python)
+            throws IOException {
+        GpuFeeder.copy(host, "python_channel.py", "python_channel.py");
+        String train = """
+            import os, time, dependency
+            while not os.path.exists(os.path.expanduser("~/edited")): time.sleep(0.1)
+            import lab
+            """;
+        assertThat(run("projects", train, PACKAGE + """
+            { %1$s; } >~/installed 2>&1 || cat ~/installed
+            prefix=$(%2$s -c 'import sys; print(sys.prefix)')
+            touch $prefix/lib/python3.12/site-packages/dependency.py; rm -f ~/edited
+            environments() {
+                find ~ -name pyvenv.cfg -o -name conda-meta -o -path '*/pypoetry/virtualenvs/*' -prune | sort
+                find $prefix -name __pycache__ -prune -o -type f -exec sha256sum {} + -o -printf '%%p %%l\\n' | sort
+            }
+            before=$(environments)
+            id=$(corelink run -d --snapshot -- %2$s $script)
+            sed -i s/frozen/edited/ $(git ls-files -o --exclude-standard '*__init__.py'); touch ~/edited
+            corelink wait $id >/dev/null; corelink logs $id
+            diff <(echo "$before") <(environments) && echo unchanged
+            $prefix/bin/python $script
+            """.formatted(install, python)))
+                .doesNotContainIgnoringCase("warn")
+                .endsWith("\nfrozen code\nunchanged\nedited code");
+    }
+
+    /** There is already a copy from before the change. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        true                                                       | v1.0-1-g\\w+ main https://example.org/lab.git \\w{40} 1.1.dev1\\+g\\w+
+        git tag v2.0; git switch -qc fix                           | v2.0 fix https:\\S+ \\w{40} 2.0
+        echo 3 >notes                                              | v1.0-1-g\\w+-dirty main https:\\S+ \\w{40} 1.1.dev1\\+g\\w+\\.d\\d+
+        touch untracked                                            | v1.0-1-g\\w+ main https:\\S+ \\w{40} 1.1.dev1\\+g\\w+
+        git clone -q --depth 2 file://$PWD ~/shallow; cd ~/shallow | v1.0-1-g\\w+ main file:\\S+ \\w{40} 1.1.dev1\\+g\\w+
+        """)
+    void gitToolsPrintTheSameWithASnapshot(String change, String expected) throws IOException {
+        String train = """
+            import git, setuptools_scm, subprocess
+            repo = git.Repo()
+            described = subprocess.getoutput("git describe --tags --dirty")
+            print(described, repo.active_branch, repo.remote().url, repo.head.commit, setuptools_scm.get_version())
+            """;
+        assertThat(run("projects", train, """
+            git init -qb main; git remote add origin https://example.org/lab.git
+            git config user.name Test; git config user.email test@example.org
+            for number in 0 1 2; do echo $number >notes; git add .; git commit -qm $number; done
+            git tag -am first v1.0 HEAD~
+            corelink run --snapshot true 2>/dev/null
+            %s
+            for option in '' --snapshot; do corelink run $option python train.py 2>~/errors || cat ~/errors; done
+            """.formatted(change))).matches("(" + expected + ")\n\\1");
     }
 
     @Test
-    void snapshotLinksHydrasOutputsAndLfsFiles() throws IOException {
+    void defaultDirectoriesReachTheProjectWithAndWithoutASnapshot() throws IOException {
+        GpuFeeder.copy(host, "default_directories.py", "default_directories.py");
+        String jobs = waitFor("cd plain; corelink run -d sh job.sh", "cd frozen; corelink run -d --snapshot sh job.sh");
+        String output = run("pytorch", HYDRA, """
+            export HF_HUB_OFFLINE=1 HF_HUB_DISABLE_TELEMETRY=1 WANDB_MODE=disabled
+            git init -q plain; cp train.py /opt/jobs/default_directories.py plain
+            printf '%%s/\\n' outputs lightning_logs trainer_output >plain/.gitignore
+            echo '%1$s/python train.py && python default_directories.py' >plain/job.sh
+            cp -r plain frozen
+            %2$s
+            sed -i 's/= 2, False/= 4, True/' */default_directories.py
+            %2$s
+            for project in plain frozen; do
+                git -C $project ls-files -oi --exclude-standard ':!.corelink-snapshots' | sed -E 's,^outputs/[0-9/-]+,outputs/TIME/,' >$project.txt
+            done
+            cat plain.txt; diff plain.txt frozen.txt && echo same || corelink logs --tail 5 $ids
+            """.formatted(GpuFeeder.bin("hydra"), jobs));
+
+        assertThat(output)
+                .doesNotContain("Warning")
+                .containsSubsequence(
+                        "status 0",
+                        "status 0",
+                        "lightning_logs/version_0/checkpoints/epoch=0-step=2.ckpt",
+                        "lightning_logs/version_1/checkpoints/epoch=0-step=4.ckpt",
+                        "outputs/TIME/model.pt",
+                        "outputs/TIME/model.pt",
+                        "trainer_output/checkpoint-2/model.safetensors",
+                        "trainer_output/checkpoint-4/model.safetensors")
+                .endsWith("\nsame");
+    }
+
+    @Test
+    void snapshotLinksLfsFiles() throws IOException {
         host.install("projects");
-        assertThat(run("hydra", HYDRA, """
-            git init -q; mkdir outputs; echo outputs >.gitignore
+        assertThat(run("projects", "", """
+            git init -q
             git lfs install --local >/dev/null; git lfs track '*.pt' >/dev/null; truncate -s 11M large.pt; echo 1 >small.pt
             git add .; git -c user.name=Test -c user.email=test@example.org commit -qm first
             git show HEAD:small.pt >pointer.pt
-            corelink run --snapshot sh -c 'python train.py; find *.pt -type l; cat small.pt' 2>/dev/null
-            git status --porcelain; ls outputs/*/*
-            """)).contains("large.pt\npointer.pt\n1\n?? pointer.pt\nmodel.pt");
+            corelink run --snapshot sh -c 'find *.pt -type l; cat small.pt' 2>/dev/null
+            git status --porcelain
+            """)).endsWith("large.pt\npointer.pt\n1\n?? pointer.pt");
     }
 
     @Test
