@@ -153,6 +153,7 @@ class CommonToolsIT {
         mv src/lab .; rmdir src; mkdir tools; script=tools/train.py; mv train.py tools; python -m venv --system-site-packages .venv; .venv/bin/$PIP . | .venv/bin/python
         uv_build; uv sync                   | uv run python
         uv_build; pixi_tables; pixi install | pixi run python
+        mkdir sub; mv src pyproject.toml train.py sub; cd sub; uv_build; pixi_tables; pixi install | pixi run python
         poetry install                      | poetry run python
         conda create -y --solver classic --override-channels -c ~/channel -p ~/.conda/envs/editable python; $PIP . --prefix ~/.conda/envs/editable | conda run --no-capture-output -n editable python
         """)
