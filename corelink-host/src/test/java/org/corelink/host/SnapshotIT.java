@@ -188,6 +188,7 @@ class SnapshotIT {
         snap true; git tag v2; git checkout -qb other
         git tag v1; git checkout -q --detach; touch new.py; git add new.py
         git tag v1; git commit -qm second --allow-empty; git tag v2; git clone -q --depth 1 file://$PWD ~/flat; cd ~/flat
+        git tag v1; git rm -q --cached src/model.py
         git tag v1; git worktree add -qb side ~/other; cd ~/other
         git tag v1; git remote add origin git@example.org:a/b.git; git remote add 'x.y' 'ssh://git@example.org/a "b'
         git tag v1; git clone -q . ~/lib; git -C ~/lib commit -qm own --allow-empty; git -c protocol.file.allow=always submodule -q add ~/lib lib; git commit -qm lib; cd lib; git tag v3; cd ..

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.corelink.host.release.DocumentedCommands;
 import org.corelink.testing.NeedsPrograms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -157,6 +158,35 @@ class SnapshotResultsIT {
             busy "echo \\$PWD/src >$site/a.pth"; edit; snap sh -c 'test "$PYTHONPATH" = "$PWD/src"'
             finish; cat $site/*
             """)).isEqualTo("~/project/src");
+    }
+
+    /** {@code $own} is the mark of the running script, {@code $now} the time, and {@code $git} the copy's {@code .git}. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        touch $git/corelink-jobs/$own                                        | false
+        touch $git/corelink-jobs/process=ws9=boot=1=1=$((now + 600))         | false
+        touch $git/corelink-jobs/process=ws9=boot=1=1=$((now - 1))           | true
+        touch $git/corelink-jobs/process=$HOSTNAME=earlier=$$=1=$((now + 600)) | true
+        rm -r $git/corelink-jobs; ln -s process=ws9=boot=1=1=$((now + 1)) $git/corelink-moving | true
+        rm -r $git/corelink-jobs $git/corelink-notes; snap true              | false
+        for i in 1 2 3 4; do move & done; wait                               | true
+        """)
+    void resultsOnlyMoveOnceNothingUsesTheirCopy(String setup, boolean moves) throws Exception {
+        assertThat(run("git=$(snap sh -c 'echo 1 >m.pt; pwd')/.git; now=$(date +%s);"
+                        + " own=$(call eval \"find_process_mark $$ 0; echo \\$mark\"); " + setup
+                        + "; move >/dev/null; show"))
+                .isEqualTo(moves ? "m.pt:1" : "");
+    }
+
+    @Test
+    void recipeFindsTheCopiesThatOnlyHaveCode() throws Exception {
+        String recipe = String.join("\n", DocumentedCommands.under("recipes.md", "## Delete old snapshots"));
+        assertThat(run("""
+            snap sh -c 'mkdir __pycache__; touch __pycache__/a m.pt; pwd' >~/empty; edit
+            snap sh -c 'sleep 0.1; touch -d 2020-01-01 notes'; edit; busy true; move
+            (set +e; RECIPE
+            ) | diff - <(sed "s,$PWD/,,; s,$,/," ~/empty) && echo same
+            """.replace("RECIPE", recipe))).isEqualTo("same");
     }
 
     @Test

@@ -104,17 +104,22 @@ record CopyRepository(Copy copy, String path, SortedMap<String, Entry> entries) 
     }
 
     private void completeIndex() throws SnapshotException {
-        List<String> linked = Names.split(git().output("ls-files", "-z").orElse("")).stream()
-                .filter(name -> isLinked(Names.join(path, name)))
-                .toList();
-        if (!linked.isEmpty()) {
-            var _ = git().attempt(Names.terminate(linked), "update-index", "-z", "--skip-worktree", "--stdin");
-        }
-        List<String> added = Names.split(stored(GitState.ADDED)).stream()
-                .filter(name -> entries.get(Names.join(path, name)) instanceof Entry.CopiedFile)
-                .toList();
-        if (!added.isEmpty()) {
-            var _ = git().attempt(Names.terminate(added), "update-index", "-z", "--add", "--stdin");
+        updateIndex(
+                "--skip-worktree",
+                Names.split(git().output("ls-files", "-z").orElse("")).stream()
+                        .filter(name -> isLinked(Names.join(path, name)))
+                        .toList());
+        updateIndex(
+                "--add",
+                Names.split(stored(GitState.ADDED)).stream()
+                        .filter(name -> entries.get(Names.join(path, name)) instanceof Entry.CopiedFile)
+                        .toList());
+        updateIndex("--force-remove", Names.split(stored(GitState.REMOVED)));
+    }
+
+    private void updateIndex(String option, List<String> names) throws SnapshotException {
+        if (!names.isEmpty()) {
+            var _ = git().attempt(Names.terminate(names), "update-index", "-z", option, "--stdin");
         }
     }
 

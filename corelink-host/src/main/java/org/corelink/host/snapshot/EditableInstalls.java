@@ -170,10 +170,15 @@ record EditableInstalls(Project project, CopyPlan plan, JobFields job) {
                 .map(Names::parent)
                 .filter(directory -> directory.endsWith("/bin"))
                 .forEach(directory -> all.add(Names.parent(directory)));
-        plan.originals().stream()
-                .filter(path -> (!path.contains("/") || Names.isWithin(project.jobDirectory(), Names.parent(path)))
-                        && project.tree().stat(project.file(path + "/lib")).isDirectory())
-                .forEach(path -> all.add(project.file(path)));
+        for (String path : plan.originals()) {
+            // Such as .venv or .pixi, in the job's directory or above it.
+            if (!path.contains("/") || Names.isWithin(project.jobDirectory(), Names.parent(path))) {
+                if (project.tree().stat(project.file(path + "/lib")).isDirectory()) {
+                    all.add(project.file(path));
+                }
+                children(project.tree(), project.file(path + "/envs")).forEach(all::add);
+            }
+        }
         project.tree()
                 .readOrEmpty(home + "/.conda/environments.txt")
                 .lines()

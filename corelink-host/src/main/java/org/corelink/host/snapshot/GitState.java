@@ -16,8 +16,10 @@ import org.corelink.shared.Impure;
  */
 @Impure
 record GitState(String commit, boolean isDirty, SortedMap<String, String> files) {
-    /** The files that are staged but in no commit, each with a zero byte. */
+    /** The files that were added to the index or removed from it, each with a zero byte. */
     static final String ADDED = "corelink-added";
+
+    static final String REMOVED = "corelink-removed";
 
     private static final String SETTINGS =
             "^(remote\\..*\\.url|core\\.(filemode|autocrlf|excludesfile|abbrev)|extensions\\.objectformat)$";
@@ -33,7 +35,8 @@ record GitState(String commit, boolean isDirty, SortedMap<String, String> files)
         String commit = "0".repeat(COMMIT_DIGITS);
         String branch = "";
         boolean isDirty = false;
-        StringBuilder added = new StringBuilder();
+        List<String> added = new ArrayList<>();
+        List<String> removed = new ArrayList<>();
         String status = git.require(
                 "status",
                 "-z",
@@ -47,7 +50,9 @@ record GitState(String commit, boolean isDirty, SortedMap<String, String> files)
             if (!line.startsWith("#")) {
                 isDirty = true;
                 if (line.startsWith("1 ") && fields[1].contains("A")) {
-                    added.append(fields[STATUS_FIELDS - 1]).append('\0');
+                    added.add(fields[STATUS_FIELDS - 1]);
+                } else if (line.startsWith("1 D")) {
+                    removed.add(fields[STATUS_FIELDS - 1]);
                 }
             } else if (fields[1].equals("branch.oid") && !fields[2].equals("(initial)")) {
                 commit = fields[2];
@@ -65,7 +70,8 @@ record GitState(String commit, boolean isDirty, SortedMap<String, String> files)
                 "config",
                 formatSettings(git.attempt("", "config", "-z", "--local", "--get-regexp", SETTINGS)
                         .orElse("")));
-        files.put(ADDED, added.toString());
+        files.put(ADDED, Names.terminate(added));
+        files.put(REMOVED, Names.terminate(removed));
         String own = commonDirectory(tree, directory);
         for (String name : List.of("shallow", "info/exclude")) {
             files.put(name, tree.readOrEmpty(own + "/" + name));

@@ -88,8 +88,8 @@ public record SnapshotJobs(JobLookup jobs) {
     /** The directory of another node's job is unknown here. */
     boolean mayHaveSnapshot(JobPart part) {
         JobRecord job = part.record();
-        return job.labels().starter() == JobLabels.Starter.DETACHED
-                && job.labels().user().equals(jobs.caller().user())
-                && (job.command() == null || !job.command().commit().isEmpty());
+        boolean isDetached = job.labels().starter() == JobLabels.Starter.DETACHED;
+        return job.labels().user().equals(jobs.caller().user())
+                && (job.command() == null ? isDetached : !job.command().commit().isEmpty());
     }
 }

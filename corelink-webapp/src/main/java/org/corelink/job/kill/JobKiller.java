@@ -149,13 +149,10 @@ public final class JobKiller {
      */
     Optional<Duration> claimSignal(Job job, KillPlan plan, Signal signal, Requester requester) {
         Optional<Duration> earlier = Optional.empty();
-        synchronized (sigterms) {
-            if (signal == Signal.TERM) {
-                earlier = sigterms.find(job::hasId, plan, hasExpired(job), System.nanoTime());
-            }
-            if (signal != Signal.KILL && earlier.isEmpty()) {
-                sigterms.add(job.id(), plan.processes(), System.nanoTime());
-            }
+        if (signal == Signal.TERM) {
+            earlier = sigterms.addUnlessSent(job, plan, hasExpired(job), System.nanoTime());
+        } else if (signal != Signal.KILL) {
+            sigterms.add(job.id(), plan.processes(), System.nanoTime());
         }
         earlier.ifPresent(_ -> audit(requester, job, null, signalName(false), "already sent"));
         return earlier;
@@ -370,13 +367,13 @@ public final class JobKiller {
     List<RunningProcess> signal(Job job, KillPlan plan, boolean isForced, Requester requester)
             throws InterruptedException {
         SignalOrder order = SignalOrder.of(plan, isForced);
-        JobEnding ending = new JobEnding(plan, order);
+        JobEnding ending = isForced ? null : new JobEnding(plan, order);
         List<RunningProcess> signaled = signalAll(job, order.first(), isForced, requester);
         if (signaled.size() < order.first().size()) {
             sigterms.remove(job.id());
         }
         signaled.addAll(order.later());
-        if (!isForced) {
+        if (ending != null) {
             Thread.ofPlatform().daemon().name("job-kill").start(() -> follow(job, ending, requester));
         }
         return signaled;

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.corelink.job.RunPeriod;
+import org.corelink.job.cluster.Job;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
@@ -42,6 +43,15 @@ final class SentSigterms {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns what {@link #find} does, and adds the job if that is empty. */
+    synchronized Optional<Duration> addUnlessSent(Job job, KillPlan plan, boolean hasExpired, long nowNanos) {
+        Optional<Duration> earlier = find(job::hasId, plan, hasExpired, nowNanos);
+        if (earlier.isEmpty()) {
+            add(job.id(), plan.processes(), nowNanos);
+        }
+        return earlier;
     }
 
     synchronized void add(String job, List<RunningProcess> processes, long nowNanos) {

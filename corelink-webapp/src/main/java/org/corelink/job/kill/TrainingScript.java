@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.corelink.node.gpu.source.GpuOpeners;
+import org.corelink.node.launcher.ProgramName;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.shared.Impure;
 
@@ -16,7 +17,6 @@ import org.corelink.shared.Impure;
 @Impure
 final class TrainingScript {
     private static final String PYTHON = "python";
-    private static final Pattern PYTHON_NAME = Pattern.compile("(?:python|pypy)[0-9.]*+");
     private static final Pattern NUMBER = Pattern.compile("[0-9.e-]++");
 
     private TrainingScript() {}
@@ -57,7 +57,7 @@ final class TrainingScript {
             return "";
         }
         String name = words.getFirst().substring(words.getFirst().lastIndexOf('/') + 1);
-        boolean isPython = PYTHON_NAME.matcher(name).matches();
+        boolean isPython = ProgramName.isPython(name);
         if (!isPython && SignalOrder.isMultiprocessing(process)) {
             return "";
         }

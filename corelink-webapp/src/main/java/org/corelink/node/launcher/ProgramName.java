@@ -32,7 +32,7 @@ public final class ProgramName {
         }
         // A process may replace its arguments by a single text, such as "worker: token".
         String program = fileName(arguments.getFirst().strip().split("\\s", 2)[0]);
-        String script = PYTHON.matcher(program).matches()
+        String script = isPython(program)
                 ? script(arguments.subList(1, arguments.size()).iterator())
                 : "";
         String name = PrintableText.clean(script.isEmpty() ? program : script, MAX_LENGTH);
@@ -42,6 +42,10 @@ public final class ProgramName {
     /** The same of a command line whose arguments are separated by spaces. */
     public static @Nullable String ofLine(String commandLine) {
         return of(Arrays.asList(commandLine.split(" ", -1)));
+    }
+
+    public static boolean isPython(String fileName) {
+        return PYTHON.matcher(fileName).matches();
     }
 
     /** The script or module that Python runs; empty if it runs neither. */

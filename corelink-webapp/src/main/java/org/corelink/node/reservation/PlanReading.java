@@ -2,6 +2,7 @@ package org.corelink.node.reservation;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -67,14 +68,13 @@ public record PlanReading(
                 : Stream.of("?" + question.node() + " " + question.number() + " "
                         + question.request().minutes() + " "
                         + Plan.of(question.request(), start).line());
-        return Stream.of(
-                        asked,
-                        waiting.stream().limit(MOST_WAITING).map(user -> WAITING + user),
-                        plans.stream().map(Plan::line),
-                        Stream.of(firmLine()).filter(_ -> supportsFirm))
-                .flatMap(lines -> lines)
-                .collect(Collectors.joining("\n"))
-                .getBytes(StandardCharsets.UTF_8);
+        List<String> lines = new ArrayList<>(asked.toList());
+        waiting.stream().limit(MOST_WAITING).forEach(user -> lines.add(WAITING + user));
+        plans.forEach(plan -> lines.add(plan.line()));
+        if (supportsFirm) {
+            lines.add(firmLine());
+        }
+        return String.join("\n", lines).getBytes(StandardCharsets.UTF_8);
     }
 
     private String firmLine() {

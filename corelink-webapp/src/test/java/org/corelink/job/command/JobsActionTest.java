@@ -131,6 +131,15 @@ class JobsActionTest {
     }
 
     @Test
+    void onlyJobsThatAreKnownToBeOverHaveEnded() {
+        add(5, "anna", "", Duration.ofMinutes(1), 1);
+        records.put(queuedJob());
+
+        assertThat(new SnapshotJobs(lookup("anna")).ended(List.of("5,ws1/5,ws1/2,8,ws1/9,ws2/5,gone/5,slurm/5,x")))
+                .containsExactly("5", "ws1/5", "ws1/2");
+    }
+
+    @Test
     void terminalShowsMyNightAndAPipeEveryonesLastHour() throws Exception {
         add(1, "anna", "", Duration.ofHours(9), 1);
         LongStream.rangeClosed(2, 50)
