@@ -58,6 +58,7 @@ class GuestNfsIT {
             echo version=edited >model.sh; touch outputs/go
             corelink wait $ids >/dev/null; corelink logs --tail 1 $ids
             """).lines()).hasSize(5).allMatch(row -> row.endsWith("old code, data of ws1"));
+        assertThat(host.runAs("anna", SnapshotStory.CRASH_AND_RESUME)).isEqualTo(SnapshotStory.resumedOn(host));
     }
 
     private static void shareSlurmsKey(RealHost host) throws IOException {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,11 +25,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three encrypted hosts with sshd and a shared home directory. Nothing resolves their names, as on many LANs. */
+/**
+ * Three encrypted hosts with sshd and a shared home directory. Only carla has a home and a UID of her own on each. Nothing resolves their
+ * names, as on many LANs.
+ */
 @RealPrograms({"smtp", "shells", "projects"})
-@Prerequisites("7349f959")
+@Prerequisites({"7349f959", "4a5e157f1"})
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OvernightSweepIT {
     private static final int JOBS = 60;
@@ -67,7 +73,11 @@ class OvernightSweepIT {
         Lab.shareHomes(hosts);
         for (RealHost host : hosts) {
             host.startCoreLink();
+            host.install("projects");
+            host.run("mkdir -p /users; useradd -m -d /users/carla -s /bin/bash -G corelink-viewer -p x -u 300"
+                    + hosts.indexOf(host) + " carla");
         }
+        giveCarlaAKey(ws1);
         Lab.encrypt(hosts);
         Lab.collectEmail(ws1);
         for (RealHost host : List.of(ws1, ws2, ws3)) {
@@ -79,6 +89,11 @@ class OvernightSweepIT {
     @AfterAll
     static void stop() throws IOException {
         lan.close();
+    }
+
+    private static void giveCarlaAKey(RealHost host) throws IOException {
+        host.run("install -d -o carla -m 700 ~carla/.ssh; install -o carla -m 600 ~anna/.ssh/{config,id_ed25519}"
+                + " ~carla/.ssh");
     }
 
     private static List<JsonNode> jobs(RealHost host, String search) throws IOException {
@@ -186,7 +201,7 @@ class OvernightSweepIT {
 
     /** Runs late, because a summary waits two minutes for more jobs. The tests in between use other accounts. */
     @Test
-    @Order(Integer.MAX_VALUE - 1)
+    @Order(Integer.MAX_VALUE - 3)
     void sweepSendsItsFirstFailureAndOneSummaryForEachNode() throws IOException {
         long nodes = field(jobs(ws1, "user:anna failed"), "shortId").stream()
                 .map(id -> id.substring(0, 3))
@@ -206,23 +221,18 @@ class OvernightSweepIT {
         assertThat(emails("anna")).hasSizeLessThanOrEqualTo(6);
     }
 
-    /** Carla has a home and a UID of her own on each node, and her clone on ws3 is out of date. */
+    /** Carla's clone on ws3 is out of date. */
     @Test
     @Order(2)
     void snapshotRunsOnNodesWithoutASharedDirectory() throws IOException {
         List<RealHost> hosts = List.of(ws1, ws2, ws3);
         for (RealHost host : hosts) {
-            host.install("projects");
-            host.run("mkdir -p /users; useradd -m -d /users/carla -s /bin/bash -G corelink-viewer -p x -u 300"
-                    + hosts.indexOf(host) + " carla; mkdir -p /srv/group; chown 3000 /srv/group");
+            host.run("mkdir -p /srv/group; chown 3000 /srv/group");
             host.runAs("carla", SnapshotStory.CREATE_PROJECT);
             if (!host.equals(ws3)) {
                 host.runAs("carla", SnapshotStory.UPDATE_PROJECT);
             }
         }
-        ws1.run("install -d -o carla -m 700 ~carla/.ssh; install -o carla -m 600 /etc/ssh/test-key"
-                + " ~carla/.ssh/id_ed25519");
-        ws1.runAs("carla", "echo 'StrictHostKeyChecking accept-new' >.ssh/config; chmod 600 .ssh/config");
         await(() -> assertThat(ws1.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
         try {
             nodesWithTheirOwnCopiesAreExplained();
@@ -289,6 +299,190 @@ class OvernightSweepIT {
         assertThat(ws3.runAs("carla", rerun)).contains("same code as before").endsWith("new code, data of ws3");
         assertThat(carla("corelink run --snapshot --node ws3 sh train.sh 0")).endsWith("edited code, data of ws3");
         assertThat(ws3.runAs("carla", "corelink jobs --long " + stale)).containsPattern("\nCommit +[0-9a-f]{7}\n");
+    }
+
+    private enum Ending {
+        CRASH("sh train.sh false", "exit"),
+        KILL("sh train.sh sleep 1000", "killed"),
+        LIMIT("--time 15s sh train.sh sleep 1000", "time-limit"),
+        REBOOT("sh train.sh sleep 1000", "unclean-shutdown");
+
+        private final String arguments;
+        private final String cause;
+
+        Ending(String arguments, String cause) {
+            this.arguments = arguments;
+            this.cause = cause;
+        }
+    }
+
+    /** A project of {@link SnapshotStory#createTraining}. Its user types on {@code from}, and its jobs run on {@code node}. */
+    private record Training(String user, RealHost from, RealHost node, String project) {
+        /** Carla's clones on other nodes are out of date. */
+        void create() throws IOException {
+            from.runAs(user, SnapshotStory.createTraining(project, "old"));
+            if (user.equals("carla") && !node.equals(from)) {
+                node.runAs(user, SnapshotStory.createTraining(project, "outdated"));
+            }
+        }
+
+        String type(String script) throws IOException {
+            return runOn(from, script);
+        }
+
+        String runOn(RealHost host, String script) throws IOException {
+            return host.runAs(user, "cd " + project + "; " + script);
+        }
+
+        /** Returns the job's ID, and leaves CoreLink's notes in {@code ~/notes}. */
+        String submit(String arguments) throws IOException {
+            return type("corelink run -d --snapshot --node " + node.name() + " " + arguments
+                    + " 2>~/notes || { cat ~/notes; false; }");
+        }
+
+        /** Pastes the rsync line of the last submission, which must leave out the data set. Returns what these files then contain. */
+        String collect(String files) throws IOException {
+            String line = printed("Results stay on " + node.name() + ". To collect them: (.*)", type("cat ~/notes"));
+            return type("rm -rf .corelink-snapshots/*.from-*; " + line + "; cd .corelink-snapshots/*.from-"
+                    + node.name() + "; test ! -e data/owner; cat " + files);
+        }
+
+        void awaitCheckpoint(String id) {
+            await(() -> assertThat(type("corelink logs " + id)).contains("saved"));
+        }
+    }
+
+    /** On this node, on one with a shared directory, and on one with its own clone. */
+    private static List<Training> trainings(Ending ending) {
+        return List.of(
+                new Training("anna", ws1, ws1, ending + "-here"),
+                new Training("anna", ws1, ws2, ending + "-shared"),
+                new Training("carla", ws1, ws3, ending + "-clone"));
+    }
+
+    /** Runs after the test of anna's emails, to which it would add. */
+    @Test
+    @Order(Integer.MAX_VALUE - 2)
+    void rerunResumesAfterAnyEndingAndLeavesItsResultInTheProject() throws IOException {
+        ws1.tryAs("ben", "corelink kill --yes --force mine");
+        Map<Training, String> ids = new HashMap<>();
+        SoftAssertions rows = new SoftAssertions();
+        try {
+            for (Ending ending : Ending.values()) {
+                for (Training training : trainings(ending)) {
+                    training.create();
+                    ids.put(training, training.submit(ending.arguments));
+                }
+            }
+            for (Ending ending : Ending.values()) {
+                for (Training training : trainings(ending)) {
+                    String id = ids.get(training);
+                    training.awaitCheckpoint(id);
+                    if (ending == Ending.KILL) {
+                        training.type("corelink kill " + id);
+                    } else if (ending == Ending.REBOOT) {
+                        reboot(training.node(), training.user());
+                    }
+                    // Not "corelink wait", which a user needn't run before a rerun.
+                    await(() -> assertThat(field(jobs(ws1, id), "resultCause")).containsExactly(ending.cause));
+                    String output = training.type(SnapshotStory.EDIT + "corelink wait $(corelink rerun " + id + ")");
+                    rows.assertThat(training.runOn(training.node(), "set +e; " + SnapshotStory.SHOW_RESULT + "true"))
+                            .as("%s after:%n%s", training.project(), output)
+                            .isEqualTo(SnapshotStory.resumedOn(training.node()));
+                }
+            }
+        } finally {
+            ws1.tryAs("anna", "corelink kill --yes mine");
+            ws1.tryAs("carla", "corelink kill --yes mine");
+        }
+        rows.assertAll();
+    }
+
+    /** A test host can't reboot. So it loses its server and the user's processes without a signal to handle, and gets a new boot ID. */
+    private static void reboot(RealHost host, String user) throws IOException {
+        host.run("""
+            systemctl kill --kill-whom main --signal KILL corelink; systemctl stop corelink
+            systemctl kill --signal KILL user-$(id -u %s).slice
+            cat /proc/sys/kernel/random/uuid >/run/boot_id; mount --bind /run/boot_id /proc/sys/kernel/random/boot_id
+            # The service has a /proc of its own.
+            mkdir -p /run/systemd/system/corelink.service.d; cd /run/systemd/system/corelink.service.d
+            printf '[Service]\\nBindReadOnlyPaths=/run/boot_id:/proc/sys/kernel/random/boot_id\\n' >boot.conf
+            systemctl daemon-reload; systemctl start corelink
+            """.formatted(user));
+        for (RealHost each : List.of(host, ws1)) {
+            await(
+                    Duration.ofMinutes(2),
+                    () -> assertThat(each.api("jobs").path("unlistedNodes")).isEmpty());
+        }
+    }
+
+    @Test
+    @Order(3)
+    void printedLineCollectsResultsButNoDataSet() throws IOException {
+        Training training = new Training("carla", ws1, ws3, "collected");
+        training.create();
+        for (RealHost host : List.of(ws1, ws3)) {
+            training.runOn(host, "mkdir 'model zoo'; echo 'model zoo/' >>.gitignore");
+        }
+        String id =
+                training.submit("sh -c 'echo 2 >\"model zoo/score\"; echo 3 >unignored; exec sh train.sh sleep 1000'");
+        String files = "checkpoints/step 'model zoo/score' unignored";
+        try {
+            training.awaitCheckpoint(id);
+            assertThat(training.collect(files)).as("before the move").isEqualTo("1\n2\n3");
+        } finally {
+            training.type("corelink kill " + id + "; corelink wait " + id + " || true");
+        }
+        assertThat(training.runOn(ws3, "realpath --relative-to=. checkpoints/step"))
+                .isEqualTo("checkpoints/step");
+        assertThat(training.collect(files)).as("after the move").isEqualTo("1\n2\n3");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ws1, ws3", "ws3, ws1", "ws3, ws2"})
+    @Order(4)
+    void rerunThatCannotSeeItsCheckpointSaysHowToFetchIt(String first, String second) throws IOException {
+        Map<String, RealHost> hosts = Map.of("ws1", ws1, "ws2", ws2, "ws3", ws3);
+        Training training = new Training("carla", ws1, hosts.get(first), first + "-to-" + second);
+        RealHost next = hosts.get(second);
+        training.create();
+        if (!next.equals(ws1)) {
+            next.runAs("carla", SnapshotStory.createTraining(training.project(), "outdated"));
+        }
+        giveCarlaAKey(training.node());
+        giveCarlaAKey(next);
+        String crashed = training.submit("sh train.sh false");
+        // The new code refuses to start from step 0, so only the pasted line can give it a checkpoint.
+        training.type("corelink wait " + crashed + " || " + SnapshotStory.EDIT
+                + "echo 'test -e checkpoints/step' >>model.sh");
+
+        String warning = training.type("corelink rerun " + crashed + " --node " + second + " 2>&1 >~/id");
+        training.type("corelink wait $(cat ~/id) && exit 1; true");
+        next.runAs("carla", printed("can't see .*run this on " + second + ": (rsync .*)", warning));
+        assertThat(training.runOn(next, "realpath --relative-to=. checkpoints/step; cat checkpoints/step"))
+                .isEqualTo("checkpoints/step\n1");
+        training.type("corelink wait $(corelink rerun $(cat ~/id))");
+        assertThat(training.runOn(next, SnapshotStory.SHOW_RESULT)).isEqualTo(SnapshotStory.resumedOn(next));
+    }
+
+    /** Runs late, because ws2 keeps its earlier release. */
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void snapshotTravelsBothWaysAcrossReleases() throws IOException {
+        Lab.providePackages(List.of(ws2), "4a5e157f1", "0.03.3");
+        Lab.install(ws2, "former");
+        ws2.restartCoreLink();
+        giveCarlaAKey(ws2);
+        for (Training training :
+                List.of(new Training("carla", ws1, ws2, "to-former"), new Training("carla", ws2, ws1, "from-former"))) {
+            await(() -> assertThat(training.from().rows("free", "node")).contains("ws1", "ws2"));
+            training.create();
+            training.type(SnapshotStory.EDIT);
+            training.type("corelink wait "
+                    + training.submit("sh -c 'sh train.sh; echo 2 >outputs/score; echo 3 >unignored'"));
+            assertThat(training.collect("checkpoints/result outputs/score unignored"))
+                    .isEqualTo("edited code from step 0 on " + training.node().name() + "\n2\n3");
+        }
     }
 
     @Test

@@ -191,6 +191,7 @@ class SlurmEngineIT {
             id=$(corelink rerun $id 2>/dev/null); corelink wait $id >/dev/null; corelink logs $id
             corelink run --snapshot pwd 2>/dev/null
             """)).matches("old code.*\nedited code.*\n/home/anna/project/.corelink-snapshots/.*");
+        assertThat(anna(SnapshotStory.CRASH_AND_RESUME)).isEqualTo(SnapshotStory.resumedOn(host));
     }
 
     @Test
