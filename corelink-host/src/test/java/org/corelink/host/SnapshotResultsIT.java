@@ -65,7 +65,9 @@ class SnapshotResultsIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         busy 'mkdir ck; echo 1 >ck/a'; move | these results are in ~/project/COPY: ck | ``
-        busy 'mkdir ck; echo 1 >ck/a'; edit; snap sh -c 'mkdir ck; echo 2 >ck/b'; move; finish; cat $copy/ck/* | stay in ~/project/COPY: ck 1 | ck/b:2
+        busy 'mkdir ck; echo 1 >ck/a'; edit; snap sh -c 'mkdir ck; echo 2 >ck/b'; move; finish; cat $copy/ck/* | stay in ~/project/COPY: ck. Compare them, and move what you need. 1 | ck/b:2
+        busy 'mkdir ck; echo 1 >ck/a'; edit; snap true | only their reruns see ck. | ``
+        snap sh -c 'echo 1 >m.pt'; echo 2 >m.pt; snap true | stay in ~/project/COPY: m.pt | m.pt:2
         busy 'mkdir o; echo 1 >o/a.pt; echo 1 >o/b.pt'; mkdir o; echo 2 >o/b.pt; finish | stay in ~/project/COPY: o | o/b.pt:2
         mkdir ck; echo 0 >ck/a; snap sh -c 'rm -r ck; mkdir ck; echo 1 >ck/b'; move | stay in ~/project/COPY: ck | ck/a:0
         echo 0 >m.pt; busy 'echo 1 >t; mv t m.pt'; sleep 0.1; echo 2 >m.pt; finish | stay in ~/project/COPY: m.pt | m.pt:2
@@ -226,7 +228,7 @@ class SnapshotResultsIT {
         assertThat(run(script + """
             finish >~/notes; diff ~/{plain,frozen}.out
             # An original that was written later, through its renamed link, keeps its place. Its result must then be named.
-            for kept in $(sed -n 's/.*so the results stay in .*: //p' ~/notes); do
+            for kept in $(sed -n 's/.*so the results stay in .*: \\(.*\\). Compare.*/\\1/p' ~/notes); do
                 cp "$(grep -o '/[^ ]*/.corelink-snapshots/[^:]*' ~/notes)/$kept" $kept
             done
             diff <(cd ~/plain; show) <(show); show

@@ -19,7 +19,7 @@ record SnapshotScript(Path home) {
         export IMAGE=$2; tool=$IMAGE/lib/snapshot
         snap() { "$0/src/test/sh/run-in-snapshot" "$@" 2> >(grep -v 'is frozen in' >&2); local code=$?; wait $! 2>/dev/null || true; return $code; }
         call() { bash -c 'warn() { echo "$1"; }; port=1; source "$IMAGE/lib/snapshot-jobs"; "$@"; true' bash "$@"; }
-        move() { call move_due_results "$PWD"; for each in "$PWD"/.corelink-snapshots/*; do call print_result_notes "$each"; done | sort -u; }
+        move() { { call move_due_results "$PWD"; for each in "$PWD"/.corelink-snapshots/*; do call print_result_notes "$each"; done; } 2>&1 | sort -u; }
         copies() { ls "$HOME"/project/.corelink-snapshots 2>/dev/null | wc -l; }
         mkdir -p ~/project; cd ~/project
         """;

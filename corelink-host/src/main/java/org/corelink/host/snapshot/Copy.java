@@ -64,6 +64,11 @@ record Copy(FileTree tree, String root, String name) {
         return tree.stat(file(NOTES)).exists();
     }
 
+    /** Whether its results are waiting for its jobs, which {@code lib/snapshot-jobs} keeps track of. */
+    boolean isInUse() {
+        return tree.stat(file(".git/corelink-jobs")).exists();
+    }
+
     List<Copy> formerCopies() {
         return tree.readOrEmpty(file(FORMER)).lines().map(this::sibling).toList();
     }

@@ -50,6 +50,9 @@ record CopyMaker(CopyWriter writer, String uid) {
             new CopyLinks(copy).update(entries);
         } else {
             writer.write(copy, entries, git.commit());
+            if (former.isEmpty()) {
+                noteWaitingResults(copy);
+            }
         }
         List<String> variables = new ArrayList<>();
         poetry.ifPresent(environment -> variables.add("VIRTUAL_ENV=" + environment));
@@ -73,6 +76,23 @@ record CopyMaker(CopyWriter writer, String uid) {
             reason = FileErrors.reason(e);
         }
         throw new SnapshotException("Can't run sha1sum: " + reason + ". Check that coreutils is installed.");
+    }
+
+    /** Its jobs would silently start without them. */
+    private static void noteWaitingResults(Copy copy) {
+        for (String name : copy.tree().list(Names.parent(copy.directory()))) {
+            Copy other = copy.sibling(name);
+            try {
+                List<String> waiting = other.isInUse() ? new ResultPlan(other).movedPaths() : List.of();
+                if (!waiting.isEmpty()) {
+                    SnapshotMain.note("Note: Jobs with earlier code still use " + other.directory()
+                            + ", so only their reruns see " + Names.listSome(waiting)
+                            + ". If the new jobs use the same names, the later results stay in their snapshot.");
+                }
+            } catch (SnapshotException e) {
+                // It's another user's, or damaged. Its own jobs report that.
+            }
+        }
     }
 
     /** One that can be reused, or that doesn't exist yet. */

@@ -66,8 +66,7 @@ record ResultMover(Copy copy, String place) {
         List<String> notes = new ArrayList<>(plan.notes(place));
         if (!plan.moves().isEmpty()) {
             notes.add("Until all jobs of their snapshot are known to have ended, these results are in " + place + ": "
-                    + Names.listSome(
-                            plan.moves().stream().map(ResultPlan.Move::path).toList()));
+                    + Names.listSome(plan.movedPaths()));
         }
         return notes;
     }

@@ -136,6 +136,10 @@ final class ResultPlan {
         return moves;
     }
 
+    List<String> movedPaths() {
+        return moves.stream().map(Move::path).toList();
+    }
+
     /** A job that has renamed a link meant the original. These are the originals, by their new paths. The search for those has a limit. */
     SortedMap<String, String> renamedOriginals() {
         Set<String> unlinked = new HashSet<>();
@@ -176,7 +180,7 @@ final class ResultPlan {
         List<String> notes = new ArrayList<>();
         if (!taken.isEmpty()) {
             notes.add("Warning: The project already has these names, so the results stay in " + place + ": "
-                    + Names.listSome(taken));
+                    + Names.listSome(taken) + ". Compare them, and move what you need.");
         }
         if (!built.isEmpty()) {
             notes.add("These environments or programs were built from the frozen code, so they stay in " + place + ": "

@@ -418,6 +418,21 @@ class OvernightSweepIT {
 
     @Test
     @Order(3)
+    void foregroundJobsResultsMoveWithoutAnotherCommand() throws IOException {
+        for (Training training : List.of(
+                new Training("carla", ws1, ws1, "foreground-here"),
+                new Training("ben", ws1, ws2, "foreground-shared"),
+                new Training("carla", ws1, ws3, "foreground-clone"))) {
+            RealHost node = training.node();
+            training.create();
+            training.type("corelink run --snapshot --node " + node.name() + " sh train.sh true | cat");
+            await(() -> assertThat(training.runOn(node, SnapshotStory.SHOW_RESULT))
+                    .isEqualTo("checkpoints/result\nold code from step 0 on " + node.name()));
+        }
+    }
+
+    @Test
+    @Order(3)
     void printedLineCollectsResultsButNoDataSet() throws IOException {
         Training training = new Training("carla", ws1, ws3, "collected");
         training.create();

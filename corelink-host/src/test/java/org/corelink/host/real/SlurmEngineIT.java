@@ -192,6 +192,9 @@ class SlurmEngineIT {
             corelink run --snapshot pwd 2>/dev/null
             """)).matches("old code.*\nedited code.*\n/home/anna/project/.corelink-snapshots/.*");
         assertThat(anna(SnapshotStory.CRASH_AND_RESUME)).isEqualTo(SnapshotStory.resumedOn(host));
+        anna("cd training; rm -r checkpoints; corelink run --snapshot sh train.sh");
+        await(() ->
+                assertThat(anna("cd training; " + SnapshotStory.SHOW_RESULT)).contains("from step 0"));
     }
 
     @Test

@@ -3,7 +3,6 @@ package org.corelink.host.snapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -55,9 +54,8 @@ class SnapshotRulesTest {
 
         ResultPlan plan = new ResultPlan(copy);
 
-        assertThat(plan.moves().stream().map(ResultPlan.Move::path).collect(Collectors.joining(" ")))
-                .isEqualTo(moved);
-        assertThat(String.join("", plan.notes("here")).replaceFirst(".* here: ", ""))
+        assertThat(String.join(" ", plan.movedPaths())).isEqualTo(moved);
+        assertThat(String.join("", plan.notes("here")).replaceFirst(".* here: (\\w++(?:\\.pt)?).*", "$1"))
                 .isEqualTo(named);
     }
 
