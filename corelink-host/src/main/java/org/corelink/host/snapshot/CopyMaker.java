@@ -1,6 +1,7 @@
 package org.corelink.host.snapshot;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -78,20 +79,28 @@ record CopyMaker(CopyWriter writer, String uid) {
         throw new SnapshotException("Can't run sha1sum: " + reason + ". Check that coreutils is installed.");
     }
 
-    /** Its jobs would silently start without them. */
-    private static void noteWaitingResults(Copy copy) {
+    /** A new copy's jobs would silently start without them. One example is enough. */
+    private void noteWaitingResults(Copy copy) {
         for (String name : copy.tree().list(Names.parent(copy.directory()))) {
             Copy other = copy.sibling(name);
-            try {
-                List<String> waiting = other.isInUse() ? new ResultPlan(other).movedPaths() : List.of();
-                if (!waiting.isEmpty()) {
-                    SnapshotMain.note("Note: Jobs with earlier code still use " + other.directory()
-                            + ", so only their reruns see " + Names.listSome(waiting)
-                            + ". If the new jobs use the same names, the later results stay in their snapshot.");
-                }
-            } catch (SnapshotException e) {
-                // It's another user's, or damaged. Its own jobs report that.
+            List<String> waiting = waitingResults(other);
+            if (!waiting.isEmpty()) {
+                SnapshotMain.note("Note: Jobs with earlier code still use " + other.directory()
+                        + ", so only their reruns see " + Names.listSome(waiting)
+                        + ". If the new jobs use the same names, the later results stay in their snapshot.");
+                return;
             }
+        }
+    }
+
+    /** Git refuses to look into another user's copy. */
+    private List<String> waitingResults(Copy copy) {
+        try {
+            boolean isOwn = uid.equals(String.valueOf(Files.getAttribute(Disk.path(copy.directory()), "unix:uid")));
+            return isOwn && copy.isInUse() ? new ResultPlan(copy).movedPaths() : List.of();
+        } catch (IOException | SnapshotException e) {
+            // It was deleted or damaged, which its own jobs report.
+            return List.of();
         }
     }
 

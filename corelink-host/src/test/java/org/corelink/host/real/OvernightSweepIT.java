@@ -480,6 +480,23 @@ class OvernightSweepIT {
         assertThat(training.runOn(next, SnapshotStory.SHOW_RESULT)).isEqualTo(SnapshotStory.resumedOn(next));
     }
 
+    @Test
+    @Order(4)
+    void queuedRerunThatMovesAwayFromItsCheckpointSaysSo() throws IOException {
+        Training training = new Training("carla", ws1, ws3, "moved");
+        training.create();
+        try {
+            assertThat(training.type("""
+                crashed=$(corelink run -d --snapshot sh train.sh false); corelink wait $crashed || echo version=edited >model.sh
+                corelink run -d -n 4 sleep 1000; corelink rerun $(corelink rerun $crashed) --node ws3
+                """)).contains("ws3 can't see the files");
+            assertThat(training.type("corelink rerun $(corelink run -d --snapshot true) --node ws3"))
+                    .doesNotContain("can't see");
+        } finally {
+            ws1.tryAs("carla", "corelink kill --yes mine");
+        }
+    }
+
     /** Runs late, because ws2 keeps its earlier release. */
     @Test
     @Order(Integer.MAX_VALUE - 1)
