@@ -111,7 +111,7 @@ class ClientToolsIT extends SharedQueueHost {
         String script = """
             lib=$PWD/clone/corelink-host/target/apps/build/lib
             mkdir -p "$lib"
-            cp "$(dirname "$(readlink -f "$(command -v corelink)")")/../lib/"{ssh,snapshot-travel} "$lib"
+            cp "$(dirname "$(readlink -f "$(command -v corelink)")")/../lib/"{ssh,snapshot-travel,snapshot-jobs} "$lib"
             printf '#!/bin/sh\\necho clone "$@"\\n' >clone/corelink
             chmod +x clone/corelink
             source "$lib/ssh"

@@ -112,9 +112,14 @@ final class ResultPlan {
         }
         if (together.stream().allMatch(move -> isFree(move.path(), tree.lstat(copy.file(move.path()))))) {
             moves.addAll(together);
-        } else {
+        } else if (!isEmptyDirectory(path)) {
             taken.add(path);
         }
+    }
+
+    private boolean isEmptyDirectory(String path) {
+        return tree.lstat(copy.file(path)).isDirectory()
+                && tree.list(copy.file(path), 1).isEmpty();
     }
 
     private String destination(String path) {
