@@ -20,6 +20,9 @@ class OldToolsClientIT extends OtherTools {
     class Snapshots extends SnapshotIT {}
 
     @Nested
+    class SnapshotResults extends SnapshotResultsIT {}
+
+    @Nested
     class Endings extends JobEndingIT {}
 
     @Nested
