@@ -14,11 +14,14 @@ import java.util.Set;
  * @param words its command
  * @param variables its environment. A typed variable leads into the copy, so it's empty here unless it's a search path or an environment
  * @param outputs the files that the submitting command writes to, as {@code DEVICE:INODE}
+ * @param isForOtherNode whether the node of a rerun has asked for the copy. The job is unknown here then
  */
-record JobFields(String node, List<String> words, Map<String, String> variables, Set<String> outputs) {
-    /** Reads {@code node}, {@code output}, and a job file's {@code arg}, {@code env} and {@code set}. Each ends with a zero byte. */
+record JobFields(
+        String node, List<String> words, Map<String, String> variables, Set<String> outputs, boolean isForOtherNode) {
+    /** Reads {@code node}, {@code output}, {@code for-other-node}, and a job file's {@code arg}, {@code env} and {@code set}. Each ends with a zero byte. */
     static JobFields parse(String text) {
         String node = "";
+        boolean isForOtherNode = false;
         List<String> words = new ArrayList<>();
         Map<String, String> variables = new HashMap<>();
         Map<String, String> typed = new HashMap<>();
@@ -28,6 +31,7 @@ record JobFields(String node, List<String> words, Map<String, String> variables,
             String value = field.substring(equals + 1);
             switch (field.substring(0, equals + 1)) {
                 case "node=" -> node = value;
+                case "for-other-node=" -> isForOtherNode = true;
                 case "output=" -> outputs.add(value);
                 case "arg=" -> words.add(value);
                 case "env=" -> addVariable(variables, value);
@@ -41,7 +45,7 @@ record JobFields(String node, List<String> words, Map<String, String> variables,
             boolean findsPrograms = name.endsWith("PATH") || name.equals("VIRTUAL_ENV") || name.equals("CONDA_PREFIX");
             variables.put(name, findsPrograms ? value : "");
         });
-        return new JobFields(node, words, variables, outputs);
+        return new JobFields(node, words, variables, outputs, isForOtherNode);
     }
 
     private static void addVariable(Map<String, String> variables, String assignment) {

@@ -80,8 +80,8 @@ public final class SnapshotMain {
         String former = arguments.size() > 2 ? arguments.get(2) : "";
         CopyMaker.Result result =
                 new CopyMaker(writer, uid).make(Project.of(tree, arguments.get(0), arguments.get(1)), job, former);
-        // Without a job, the copy is for another node, which has the predecessor's files.
-        if (!job.words().isEmpty()) {
+        // That node has the predecessor's files.
+        if (!job.isForOtherNode()) {
             inherit(result.copy(), former);
         }
         List<String> fields = new ArrayList<>(List.of(result.copy().directory() + "\n"));

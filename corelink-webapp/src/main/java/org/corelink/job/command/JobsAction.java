@@ -247,13 +247,9 @@ public record JobsAction(
         boolean isOthers = list.entries().stream()
                 .anyMatch(entry ->
                         !entry.isOf(jobs.caller().user()) && !jobs.caller().isRoot());
-        if (!known.isEmpty()
-                && (node.self()
-                        || !node.isAlive()
-                        || node.state().simulated()
-                        || !isDetailed
-                        || terminal.columns().isEmpty()
-                        || isOthers)) {
+        boolean canAskNode = !node.self() && node.isAlive() && !node.state().simulated();
+        boolean isForOwnerInTerminal = isDetailed && terminal.columns().isPresent() && !isOthers;
+        if (!known.isEmpty() && !(canAskNode && isForOwnerInTerminal)) {
             String note = isDetailed ? ownJobsAhead(list.entries().getFirst(), all) : "";
             Optional<JobRecord.JobCommand> cut = jobs.command(list.entries().getFirst())
                     .filter(command -> command.isCut() && !command.file().isEmpty());
@@ -269,7 +265,7 @@ public record JobsAction(
                 return new LocalReply(0, String.join("\n", known), note);
             }
             ClientSteps steps = withWholeCommand(known, cut.map(JobRecord.JobCommand::file), note);
-            return snapshots.report(list.entries(), steps).reply();
+            return snapshots.report(list.entries(), isDetailed, steps).reply();
         }
         return new ClientSteps()
                 .forward(

@@ -185,12 +185,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
                         .exitCode(CommandException.FAILED);
             }
         }
-        return new SnapshotJobs(jobs)
-                .report(
-                        ids.stream()
-                                .flatMap(id -> Stream.ofNullable(entries.get(id)))
-                                .toList(),
-                        steps)
+        return new SnapshotJobs(jobs).report(ids, entries, steps)
                 .reply();
     }
 

@@ -2,6 +2,7 @@ package org.corelink.job.command;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,6 +73,10 @@ public record SnapshotJobs(JobLookup jobs) {
 
     /** Has the client move the results of those that are the caller's and have a snapshot, and say where the others are. */
     ClientSteps report(List<JobEntry> entries, ClientSteps steps) {
+        return report(entries, true, steps);
+    }
+
+    ClientSteps report(List<JobEntry> entries, boolean mayUseSsh, ClientSteps steps) {
         Map<Group, List<String>> groups = entries.stream()
                 .flatMap(entry -> Stream.ofNullable(entry.status()))
                 .map(status -> status.job().parts().getFirst())
@@ -81,8 +86,13 @@ public record SnapshotJobs(JobLookup jobs) {
                         LinkedHashMap::new,
                         Collectors.mapping(JobPart::shortId, Collectors.toList())));
         groups.forEach((group, ids) -> steps.snapshots(
-                group.node(), jobs.view().node(group.node()).filter(node -> node.self() || group.isOver()), ids));
+                group.node(), jobs.view().node(group.node()).filter(node -> node.self() || (mayUseSsh && group.isOver())), ids));
         return steps;
+    }
+
+    ClientSteps report(Collection<JobId> ids, Map<JobId, JobEntry> entries, ClientSteps steps) {
+        return report(
+                ids.stream().flatMap(id -> Stream.ofNullable(entries.get(id))).toList(), steps);
     }
 
     /** The directory of another node's job is unknown here. */

@@ -78,12 +78,7 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
             reported.addAll(JobLookup.ids(entry));
             done++;
         }
-        new SnapshotJobs(jobs)
-                .report(
-                        reported.stream()
-                                .flatMap(id -> Stream.ofNullable(entries.get(id)))
-                                .toList(),
-                        steps);
+        new SnapshotJobs(jobs).report(reported, entries, steps);
         List<JobId> rest = ids.subList(done, ids.size());
         Instant start = ClientSteps.since(arguments).orElse(jobs.now());
         ReportedResults.Wait wait = new ReportedResults.Wait(jobs.caller().person(), start.toEpochMilli());
