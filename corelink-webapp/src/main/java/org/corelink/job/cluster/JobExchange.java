@@ -76,6 +76,11 @@ public final class JobExchange {
             List<Payload> packets =
                     receivers.isEmpty() ? List.of() : packets(pushed, Integer.MAX_VALUE, MAX_PUSHED_PACKETS, now);
             receivers.forEach(node -> packets.forEach(packet -> network.accept(node, packet)));
+            if (packets.size() == MAX_PUSHED_PACKETS) {
+                // This shows the others their gap. The next heartbeat can be many seconds away.
+                Payload end = new Batch(log, revision, revision, null, List.of()).encode();
+                receivers.forEach(node -> network.accept(node, end));
+            }
             pushed = revision;
         }
         request();

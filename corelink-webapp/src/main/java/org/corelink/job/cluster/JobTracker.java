@@ -48,6 +48,8 @@ public final class JobTracker {
     /** When each user last sent a job from this node to another. */
     private final Map<String, Instant> lastSent = new HashMap<>();
 
+    private final Map<String, Instant> lastKilled = new HashMap<>();
+
     private @Nullable Instant started;
     private long sampledNanos;
     private long version = -1;
@@ -77,6 +79,15 @@ public final class JobTracker {
 
     public synchronized Optional<Instant> lastSentElsewhere(String user) {
         return Optional.ofNullable(lastSent.get(user));
+    }
+
+    /** The same goes for the result of a kill. */
+    public synchronized void onKilledElsewhere(String user, Instant now) {
+        lastKilled.put(user, now);
+    }
+
+    public synchronized Optional<Instant> lastKilledElsewhere(String user) {
+        return Optional.ofNullable(lastKilled.get(user));
     }
 
     /** How long this server has followed the cluster's jobs. */

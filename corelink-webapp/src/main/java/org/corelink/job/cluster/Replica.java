@@ -93,11 +93,12 @@ final class Replica {
     }
 
     boolean isBehind() {
-        return head != null && cursor < head.revision();
+        return missing() > 0;
     }
 
     long missing() {
-        return head == null ? 0 : head.revision() - cursor;
+        long announced = ahead.isEmpty() ? 0 : ahead.lastKey();
+        return head == null ? 0 : Math.max(head.revision(), announced) - cursor;
     }
 
     RecordMessage.Request request(int limit) {

@@ -62,6 +62,8 @@ public record JobLookup(
     /** A job is listed here within this time after its node was chosen. */
     private static final Duration ARRIVAL = Duration.ofSeconds(3);
 
+    private static final int MAX_LOADING_SECONDS = 10;
+
     /** After this time, a server lists all nodes that it knew before its start, even those that are offline. */
     private static final Duration DISCOVERY = Duration.ofSeconds(90);
 
@@ -136,13 +138,26 @@ public record JobLookup(
 
     /** The same once the jobs that the caller has just sent to other nodes are listed. */
     JobLookup afterArrivals() throws InterruptedException {
-        Duration age = tracker.lastSentElsewhere(caller.user())
-                .map(sent -> Duration.between(sent, now).abs())
-                .orElse(ARRIVAL);
+        return after(tracker.lastSentElsewhere(caller.user()));
+    }
+
+    /** The same for those that the caller has just killed there. */
+    JobLookup afterKills() throws InterruptedException {
+        return after(tracker.lastKilledElsewhere(caller.user()));
+    }
+
+    /** The records of a large sweep take some more seconds. */
+    private JobLookup after(Optional<Instant> change) throws InterruptedException {
+        Duration age = change.map(time -> Duration.between(time, now).abs()).orElse(ARRIVAL);
         if (age.compareTo(ARRIVAL) >= 0) {
             return this;
         }
         Thread.sleep(ARRIVAL.minus(age));
+        for (int second = 0;
+                second < MAX_LOADING_SECONDS && !tracker.replicas().loading().isEmpty();
+                second++) {
+            Thread.sleep(Duration.ofSeconds(1));
+        }
         return refreshed();
     }
 

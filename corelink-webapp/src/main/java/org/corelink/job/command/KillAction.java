@@ -113,6 +113,9 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         List<JobId> awaited = Stream.concat(
                         own.stream().filter(id -> !refused.contains(id)), inSlurm.jobs().keySet().stream())
                 .toList();
+        if (own.size() < all.size()) {
+            jobs.tracker().onKilledElsewhere(jobs.caller().user(), jobs.now());
+        }
         jobs.forward(all, JobSyntax.KILL, this::passOn, steps);
         if (signal() == Signal.TERM_AGAIN && !inSlurm.jobs().isEmpty()) {
             steps.warn("Warning: --again has no effect on Slurm's jobs, because Slurm only sends SIGTERM once.");
@@ -185,8 +188,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
                         .exitCode(CommandException.FAILED);
             }
         }
-        return new SnapshotJobs(jobs).report(ids, entries, steps)
-                .reply();
+        return new SnapshotJobs(jobs).report(ids, entries, steps).reply();
     }
 
     private static String ended(String job, JobRecord record, Instant since) {

@@ -68,7 +68,7 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
             }
         }
         try {
-            return new RerunAction(jobs.afterArrivals(), arguments, terminal).search(words, change);
+            return new RerunAction(jobs.afterKills().afterArrivals(), arguments, terminal).search(words, change);
         } catch (CommandException e) {
             throw words.stream().anyMatch(word -> word.matches("-n[0-9]*+|--.++|[A-Z][A-Z0-9_]*+=.*+"))
                     ? e.followedBy(List.of(RerunChange.HELP))
@@ -194,6 +194,9 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
         }
         List<JobId> rest =
                 jobs.forwardOrUseFiles(ids, JobSyntax.RERUN, some -> passOn(some, change), this::rerun, steps);
+        if (!rest.stream().allMatch(jobs::isHere)) {
+            jobs.tracker().onSentElsewhere(jobs.caller().user(), jobs.now());
+        }
         jobs.forward(rest, JobSyntax.RERUN, some -> passOn(some, change), steps);
         return steps.reply();
     }

@@ -86,7 +86,9 @@ public record SnapshotJobs(JobLookup jobs) {
                         LinkedHashMap::new,
                         Collectors.mapping(JobPart::shortId, Collectors.toList())));
         groups.forEach((group, ids) -> steps.snapshots(
-                group.node(), jobs.view().node(group.node()).filter(node -> node.self() || (mayUseSsh && group.isOver())), ids));
+                group.node(),
+                jobs.view().node(group.node()).filter(node -> node.self() || (mayUseSsh && group.isOver())),
+                ids));
         return steps;
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -124,6 +125,22 @@ class JobExchangeTest {
         packets = 0;
         pass(300);
         assertThat(packets).isZero();
+    }
+
+    @Test
+    void largeBatchArrivesWithoutAHeartbeat() {
+        pass(3);
+        for (int job = 0; job < 300; job++) {
+            ws1.queue(1_000 + job, "job.py");
+        }
+        for (int tick = 0; tick < 3; tick++) {
+            ws1.exchange.tick(ws1.now());
+            ws2.exchange.tick(ws2.now());
+            while (!inFlight.isEmpty()) {
+                inFlight.removeFirst().run();
+            }
+        }
+        assertThat(ws2.tracker.records(Instant.MIN, _ -> true)).hasSize(300);
     }
 
     @Test
