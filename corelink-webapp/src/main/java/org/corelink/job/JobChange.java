@@ -19,7 +19,8 @@ public record JobChange(
     public JobLabels applyTo(JobLabels labels) {
         JobOptions options = labels.options();
         Duration limit = setsTimeLimit ? timeLimit : options.timeLimit();
-        return labels.with(JobOptions.of(limit, options.share(), first == 0 ? options.first() : first));
+        return labels.with(JobOptions.of(limit, options.share(), first == 0 ? options.first() : first)
+                .with(options.maxRunning()));
     }
 
     /** The text that {@link #parse} takes. */

@@ -1,24 +1,48 @@
 package org.corelink.job;
 
 import java.time.Duration;
+import java.util.Objects;
+import org.corelink.shared.PrintableText;
 import org.corelink.shared.text.TypedEnd;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@code --time}, {@code --share} and {@code --first} have asked for.
+ * What {@code --time}, {@code --share}, {@code --first} and {@code --max-running} have asked for.
  *
  * @param timeLimit null for none
  * @param share how many such jobs of its user can have one GPU
  * @param first when it was put ahead of its user's other jobs, in milliseconds since 1970; 0 if it wasn't. The latest goes first
+ * @param maxRunning null for no limit
  */
-public record JobOptions(@Nullable Duration timeLimit, int share, long first) {
+public record JobOptions(
+        @Nullable Duration timeLimit,
+        int share,
+        long first,
+        @Nullable MaxRunning maxRunning) {
     public static final JobOptions NONE = new JobOptions(null, 1);
 
     static final int MAX_SHARE = 32;
     static final Duration MAX_TIME = Duration.ofDays(365);
 
+    /**
+     * How many jobs of a sweep can run on this job's node at a time.
+     *
+     * @param sweep the ID of the {@code --param} command's sweep, also for a rerun
+     */
+    public record MaxRunning(String sweep, int jobs) {
+        public static final int MAX_JOBS = 10_000;
+
+        public MaxRunning {
+            sweep = PrintableText.clean(sweep, JobLabels.MAX_NAME).intern();
+        }
+    }
+
     public JobOptions(@Nullable Duration timeLimit, int share) {
         this(timeLimit, share, 0);
+    }
+
+    public JobOptions(@Nullable Duration timeLimit, int share, long first) {
+        this(timeLimit, share, first, null);
     }
 
     /** Empty texts are the defaults. Throws an {@link IllegalArgumentException} with a message for the user. */
@@ -38,7 +62,11 @@ public record JobOptions(@Nullable Duration timeLimit, int share, long first) {
     }
 
     public JobOptions withFirst(long time) {
-        return of(timeLimit, share, time);
+        return of(timeLimit, share, time).with(maxRunning);
+    }
+
+    public JobOptions with(@Nullable MaxRunning limit) {
+        return Objects.equals(limit, maxRunning) ? this : new JobOptions(timeLimit, share, first, limit);
     }
 
     private static Duration parseTime(String text) {

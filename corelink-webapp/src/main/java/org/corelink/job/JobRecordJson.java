@@ -54,6 +54,10 @@ public final class JobRecordJson {
                 .number("submitted", millis(job.submitted()))
                 .number("start", millis(job.start()))
                 .objects("gpus", job.gpus(), JobRecordJson::write);
+        JobOptions.MaxRunning limit = labels.options().maxRunning();
+        if (limit != null) {
+            json.number("maxRunning", limit.jobs()).text("maxRunningOf", limit.sweep());
+        }
         JobLabels.Stored stored = labels.stored();
         if (stored != null) {
             json.object("stored", fields -> write(fields, stored));
@@ -126,6 +130,13 @@ public final class JobRecordJson {
                 (fields, each) -> fields.number("gpu", each.gpu())
                         .flag("intruder", each.isIntruder())
                         .text("user", each.otherUser()));
+    }
+
+    private static JobOptions.@Nullable MaxRunning maxRunning(JsonObject json) {
+        return json.number("maxRunning")
+                .map(jobs -> new JobOptions.MaxRunning(
+                        json.text("maxRunningOf").orElse(""), (int) within(jobs, 1, JobOptions.MaxRunning.MAX_JOBS)))
+                .orElse(null);
     }
 
     private static JobFindings findings(JsonObject json) {
@@ -224,11 +235,13 @@ public final class JobRecordJson {
                 json.text("formerId").orElse(""),
                 stored(json.object("stored")),
                 JobOptions.of(
-                        json.number("timeLimit")
-                                .map(seconds -> Duration.ofSeconds(within(seconds, 1, JobOptions.MAX_TIME.toSeconds())))
-                                .orElse(null),
-                        (int) within(json.number("share").orElse(1L), 1, MAX_GPU),
-                        within(json.number("first").orElse(0L), 0, MAX_MILLIS)));
+                                json.number("timeLimit")
+                                        .map(seconds ->
+                                                Duration.ofSeconds(within(seconds, 1, JobOptions.MAX_TIME.toSeconds())))
+                                        .orElse(null),
+                                (int) within(json.number("share").orElse(1L), 1, MAX_GPU),
+                                within(json.number("first").orElse(0L), 0, MAX_MILLIS))
+                        .with(maxRunning(json)));
         return new JobRecord(
                 within(json.requiredNumber("number"), 0, Long.MAX_VALUE),
                 labels,

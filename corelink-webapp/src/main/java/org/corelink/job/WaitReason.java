@@ -33,6 +33,7 @@ public record WaitReason(
         STORAGE("Waiting for CoreLink's data directory, which is full, read-only or not responding."),
         FILES("Waiting for its directory, its program or room for its log."),
         CLIENT("Its runner or command is suspended or not responding."),
+        MAX_RUNNING("Waiting for its sweep's --max-running."),
         /** From a newer release. */
         OTHER("Waiting. Its node has the reason.");
 

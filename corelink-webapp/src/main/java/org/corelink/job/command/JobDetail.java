@@ -79,6 +79,8 @@ final class JobDetail {
                 .ifPresent(limit -> detail.add("Time limit", TypedDuration.text(limit)));
         detail.add(
                 "Sharing", job.options().isShared() ? "up to " + job.options().share() + " jobs per GPU" : "");
+        Optional.ofNullable(job.options().maxRunning())
+                .ifPresent(limit -> detail.add("Sweep", "up to " + limit.jobs() + " running on this job's node"));
         detail.add("Ended", entry.end() == null ? "" : time.format(entry.end()));
         detail.add(
                 "Diagnosis",

@@ -3,6 +3,7 @@ package org.corelink.job.queue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,6 +57,9 @@ final class GpuScheduler {
     /** Whole GPUs and MIG instances. */
     private List<Gpu> parts = List.of();
 
+    /** The jobs that waited for {@code --max-running} in the last assignment. */
+    private Set<QueueJob> heldBack = Set.of();
+
     /** That of the last assignment. Reasons for waiting are judged by it too, so that they agree with it. */
     private Instant time = Instant.EPOCH;
 
@@ -102,6 +106,10 @@ final class GpuScheduler {
 
     void onReturn(Lease lease, Moment now) {
         lease.reservation().gpus().forEach(gpu -> returned.put(gpu, now.uptime()));
+    }
+
+    boolean isHeldBack(QueueJob job) {
+        return heldBack.contains(job);
     }
 
     /** Whether a GPU was returned after the sample, so that its state is still unknown. */
@@ -161,13 +169,14 @@ final class GpuScheduler {
      *   <li>or keeps the free ones from later jobs, if it has waited for ten minutes and could start once other jobs end.
      * </ol>
      *
-     * <p>A job can't get, join or keep a GPU on which it would run into another user's firm reservation.
+     * <p>A job can't get, join or keep a GPU on which it would run into another user's firm reservation. One that
+     * {@link RunningLimits} holds back takes no part.
      *
      * @param isReady any other job keeps its position, but blocks nobody
      * @param isAbsent whether its command has yet to reconnect, and to say which GPUs it can use
      */
     Map<QueueJob, List<Gpu>> assign(
-            Supplier<List<QueueJob>> queued,
+            Collection<QueueJob> jobs,
             List<QueueJob> holders,
             Predicate<QueueJob> isReady,
             Predicate<QueueJob> isAbsent,
@@ -180,6 +189,8 @@ final class GpuScheduler {
         Predicate<QueueJob> couldStart = job -> !attainable.apply(job).isEmpty();
         collecting.removeIf(job -> !(job.phase instanceof Phase.Queued) || !couldStart.test(job));
         kept.clear();
+        heldBack = RunningLimits.heldBack(jobs, isReady.and(couldStart));
+        collecting.removeIf(heldBack::contains);
         List<Gpu> left = unheld(held);
         SharedGpus shared = new SharedGpus(parts, holders);
         Map<QueueJob, List<Gpu>> given = new LinkedHashMap<>();
@@ -191,7 +202,12 @@ final class GpuScheduler {
                 job -> !given.containsKey(job) && isReady.test(job) && !job.request.isAfter(sample.reboot());
         Predicate<QueueJob> fitsFreeGpu =
                 oncePerKind(job -> !freeFor(job.request, left).isEmpty() && couldStart.test(job));
-        List<QueueJob> line = turns.sort(collecting, queued.get(), each -> each.request, isWaiting.and(fitsFreeGpu));
+        List<QueueJob> queued = jobs.stream()
+                .filter(job -> job.phase instanceof Phase.Queued && !heldBack.contains(job))
+                // Such a job has left its slot to a later one.
+                .filter(job -> job.labels.options().maxRunning() == null || couldStart.test(job))
+                .toList();
+        List<QueueJob> line = turns.sort(collecting, queued, each -> each.request, isWaiting.and(fitsFreeGpu));
         // The jobs that were offered a GPU together all get it, although the first start ends their user's turn.
         for (QueueJob job : shared.isEmpty() ? List.<QueueJob>of() : line) {
             if (job.phase instanceof Phase.Offered offered && isWaiting.test(job)) {

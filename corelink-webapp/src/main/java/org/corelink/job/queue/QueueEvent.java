@@ -1,6 +1,7 @@
 package org.corelink.job.queue;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public sealed interface QueueEvent {
      * @param stored null for a job in the foreground
      * @param waits false for {@code --no-wait}
      * @param replaced the job of this node that it reruns; null for none
+     * @param time what its record has as the time of the submission; null for when its request began to wait
      */
     record Submit(
             long call,
@@ -32,10 +34,22 @@ public sealed interface QueueEvent {
             JobCommand command,
             @Nullable StoredRequest stored,
             boolean waits,
-            @Nullable Replaced replaced)
+            @Nullable Replaced replaced,
+            @Nullable Instant time)
             implements QueueEvent {
+        public Submit(
+                long call,
+                GpuRequest request,
+                JobLabels labels,
+                JobCommand command,
+                @Nullable StoredRequest stored,
+                boolean waits,
+                @Nullable Replaced replaced) {
+            this(call, request, labels, command, stored, waits, replaced, null);
+        }
+
         public Submit withCall(long other) {
-            return new Submit(other, request, labels, command, stored, waits, replaced);
+            return new Submit(other, request, labels, command, stored, waits, replaced, time);
         }
     }
 

@@ -42,6 +42,9 @@ final class WaitReasons {
         if (!note.isEmpty() || !clients.isExpected(job.client(), now)) {
             return Shown.of(Kind.CLIENT, note);
         }
+        if (scheduler.isHeldBack(job)) {
+            return Shown.of(Kind.MAX_RUNNING, "");
+        }
         GpuRequest request = job.request;
         if (request.isAfter(scheduler.sample().reboot())) {
             return Shown.of(Kind.REBOOT, "");

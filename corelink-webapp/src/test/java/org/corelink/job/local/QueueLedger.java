@@ -52,6 +52,9 @@ final class QueueLedger {
         /** Whether it has a reason not to run, such as a cancellation that wasn't confirmed. */
         boolean isExcused;
 
+        /** Whether it has {@code --max-running}. */
+        boolean isLimited;
+
         Job(GpuRequest request, String directory) {
             this.name = request.program();
             this.request = request;

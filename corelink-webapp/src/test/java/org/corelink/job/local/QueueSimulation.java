@@ -76,6 +76,7 @@ final class QueueSimulation {
     private static final List<String> DIRECTORIES = List.of("/vision", "/speech");
     private static final List<@Nullable Duration> LIMITS =
             Arrays.asList(Duration.ofMinutes(10), Duration.ofHours(1), Duration.ofHours(48), null);
+    private static final JobOptions.MaxRunning MAX_RUNNING = new JobOptions.MaxRunning("p1", 2);
     private static final NodeState NODE = node();
 
     final QueueLedger ledger = new QueueLedger();
@@ -95,6 +96,9 @@ final class QueueSimulation {
 
     /** Decides the time limits and the future reservations; null if there are none. */
     private final @Nullable Random planning;
+
+    /** Decides which jobs belong to their user's sweep with {@code --max-running}; null if none does. */
+    private final @Nullable Random limiting;
 
     private final Consumer<Supplier<String>> trace;
     private final SimulatedHost host = new SimulatedHost();
@@ -132,6 +136,7 @@ final class QueueSimulation {
         hasLastingObstacles = seed % 2 == 1;
         urgency = seed % 7 == 6 ? new Random(seed) : null;
         planning = seed % 4 >= 2 ? new Random(seed) : null;
+        limiting = seed % 11 >= 8 ? new Random(seed) : null;
         disk = new SimulatedDisk(random);
         startServer();
     }
@@ -213,6 +218,7 @@ final class QueueSimulation {
         List<GpuRequest> rivals = queue.snapshot().line().get().stream()
                 .filter(other -> started.gpus.stream().allMatch(gpu -> isOpenTo(other, gpu)))
                 .filter(this::canRun)
+                .filter(other -> !job(other.program()).isLimited)
                 .toList();
         ledger.checkTurn(started, rivals);
         if (runningBefore.stream().anyMatch(other -> other.process != null && other.gpus.equals(started.gpus))) {
@@ -477,6 +483,7 @@ final class QueueSimulation {
         job.share = hasSharing && hasFaults && !client.isCommand() && job.request.count() == 1
                 ? pick(List.of(1, 2, 3, 3, 3, 3)).orElseThrow()
                 : 1;
+        job.isLimited = limiting != null && !client.isCommand() && limiting.nextInt(4) > 0;
         boolean waits = original != null || random.nextInt(10) > 0;
         QueueEvent.Replaced replaced = original == null
                 ? null
@@ -524,7 +531,7 @@ final class QueueSimulation {
                         job.name,
                         "",
                         request.count())
-                .with(new JobOptions(job.timeLimit, job.share, job.first));
+                .with(new JobOptions(job.timeLimit, job.share, job.first).with(job.isLimited ? MAX_RUNNING : null));
         calls.put(++lastCall, onReply);
         apply(new QueueEvent.Submit(
                 lastCall,
@@ -659,6 +666,12 @@ final class QueueSimulation {
         assertThat(lease.of(GPUS))
                 .as("Guarantee 2: a start on a reserved or lost GPU, or into a firm reservation")
                 .allMatch(gpu -> isOpenTo(job(lease.reservation().purpose()).request, gpu));
+        Job started = job(lease.reservation().purpose());
+        assertThat(running())
+                .as("more jobs than --max-running allows")
+                .filteredOn(job -> started.isLimited && job.isLimited && !job.equals(started))
+                .filteredOn(job -> job.request.user().equals(started.request.user()))
+                .hasSizeLessThan(MAX_RUNNING.jobs());
     }
 
     private void carryOut(QueueEffect effect) {
