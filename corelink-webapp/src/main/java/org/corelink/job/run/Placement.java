@@ -2,47 +2,37 @@ package org.corelink.job.run;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.NodeView;
-import org.corelink.cluster.Row;
 import org.corelink.cluster.search.Query;
 import org.corelink.cluster.search.Query.QueryResult;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobOptions;
 import org.corelink.job.JobRecord;
 import org.corelink.job.QueueEngine;
-import org.corelink.job.RunPeriod;
-import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.GpuPause;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.RecordHead;
 import org.corelink.job.queue.GpuSearch;
-import org.corelink.job.queue.PendingReboot;
 import org.corelink.job.reservation.NodeNames;
 import org.corelink.job.slurm.SlurmNode;
-import org.corelink.node.NodeMetric;
-import org.corelink.node.gpu.Availability;
-import org.corelink.node.gpu.Availability.Reason;
-import org.corelink.node.gpu.Gpu;
-import org.corelink.node.reservation.Plan;
-import org.corelink.node.reservation.PlanReading;
-import org.corelink.node.reservation.Reservation;
 import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.Caller;
 import org.corelink.ui.terminal.CommandException;
@@ -60,6 +50,12 @@ import org.jspecify.annotations.Nullable;
  * another node its SSH target and IP address. A line before that can start with {@code note}, and is for the user. With
  * {@code queue = slurm}, the only line can be {@code slurm}: the client then submits the job here, and names the node.
  *
+ * <p>With {@code jobs=COUNT}, a choice is a {@link SweepSplit}. Each node's line then starts with {@code jobs} and a list such as {@code 0,3,6}.
+ * {@code max-running=} has a number to divide, which adds the line {@code max-running SHARES}, or {@link LimitShares} that restrict the nodes.
+ *
+ * <p>After a sweep, the command {@code placed} takes the caller's process ID, and then each node's ID and the number of its last job. It returns
+ * once those are listed here.
+ *
  * <p>The command {@code avoid} takes a context, or an empty one for a failed connection, and the IDs of the nodes that refused.
  */
 @Impure
@@ -72,20 +68,18 @@ public final class Placement {
 
     private static final Duration RESTART = Duration.ofSeconds(30);
 
-    private static final int FIXED_ARGUMENTS = 4;
-    private static final String SWEEP = "sweep=";
-    private static final String SHARE = "share=";
-    private static final String TIME = "time=";
-    private static final String WAITS_HERE = "waits-here=";
+    private static final Duration POLL = Duration.ofMillis(200);
+    private static final int MAX_IDLE_POLLS = 20;
 
-    /** Waiting for a shorter reservation is like waiting for a job. */
-    private static final Duration LONG_RESERVATION = Duration.ofHours(6);
+    private static final int FIXED_ARGUMENTS = 4;
+    private static final Pattern OPTION = Pattern.compile("(?:sweep|share|time|waits-here|jobs|max-running)=");
+    private static final String MAX_RUNNING = "max-running";
 
     private final Supplier<ClusterView> view;
     private final Function<Predicate<JobPart>, List<JobPart>> records;
 
-    /** The choices whose jobs haven't been seen yet, by the command that asked, oldest first. */
-    private final Map<String, Choice> pending = new LinkedHashMap<>();
+    /** The choices whose jobs haven't been seen yet, oldest first. */
+    private final Deque<Choice> pending = new ArrayDeque<>();
 
     /** The highest job number of each node that has been compared with those. */
     private final Map<NodeId, Long> seen = new HashMap<>();
@@ -99,15 +93,7 @@ public final class Placement {
     private final RefusedNodes refused = new RefusedNodes();
     private final LeftOutNodes leftOut = new LeftOutNodes();
 
-    private record Choice(NodeId node, String user, int gpus, int share, Instant time) {}
-
-    /** {@code spare} is what stays free after the node's queue and this job, or is missing for them. {@code joins} is true if the job needs no further GPU.
-     * {@code contested} counts the free GPUs on which it would run into an ordinary reservation. */
-    private record Load(NodeView node, long spare, long size, boolean joins, long contested) {
-        double rank() {
-            return spare >= 0 ? spare : (double) spare / Math.max(1, size);
-        }
-    }
+    private record Choice(String command, NodeId node, String user, int gpus, int share, Instant time) {}
 
     /** {@code records} finds the matching jobs that are unfinished or have just ended. {@code onSent} gets the user of a job for another node. */
     public Placement(
@@ -124,7 +110,10 @@ public final class Placement {
     }
 
     public List<LocalCommand> commands() {
-        return List.of(LocalCommand.forViewers("place", this::place), LocalCommand.forViewers("avoid", this::avoid));
+        return List.of(
+                LocalCommand.forViewers("place", this::place),
+                LocalCommand.forViewers("placed", this::placed),
+                LocalCommand.forViewers("avoid", this::avoid));
     }
 
     private LocalReply place(LocalRequest request) throws InterruptedException {
@@ -136,11 +125,15 @@ public final class Placement {
             if (isForSlurm(words.get(1))) {
                 return LocalReply.ok("slurm");
             }
-            return LocalReply.ok(
-                    NodeChoice.isChoice(words.get(1))
-                            ? placeWithNotes(question(request.caller(), words), Instant.now())
-                            : placeOn(
-                                    awaitRestart(words.get(1)), request.caller().user(), Instant.now()));
+            if (NodeChoice.isChoice(words.get(1))) {
+                return LocalReply.ok(placeWithNotes(question(request.caller(), words), Instant.now()));
+            }
+            NodeView node = awaitRestart(words.get(1));
+            LimitShares shares = shares(words);
+            if (shares != null) {
+                var _ = shares.on(node);
+            }
+            return LocalReply.ok(placeOn(node, request.caller().user(), Instant.now()));
         } catch (CommandException e) {
             return LocalReply.failure(e.code(), String.valueOf(e.getMessage())).withPrintableError();
         }
@@ -172,6 +165,46 @@ public final class Placement {
         return node.self() || !isTrusted(node) || SlurmNode.of(node).isPresent();
     }
 
+    private LocalReply placed(LocalRequest request) throws InterruptedException {
+        List<String> words = request.arguments();
+        Map<NodeId, Long> last = new HashMap<>();
+        for (NodeView node : view.get().nodes()) {
+            int index = words.lastIndexOf(node.id().value());
+            if (index > 0
+                    && index + 1 < words.size()
+                    && words.get(index + 1).matches("[0-9]{1,15}")
+                    && isTrusted(node)) {
+                last.put(node.id(), Long.parseLong(words.get(index + 1)));
+            }
+        }
+        // In a large cluster, some records never arrive.
+        long missing = missing(last);
+        for (int idlePolls = 0; missing > 0 && idlePolls < MAX_IDLE_POLLS; ) {
+            Thread.sleep(POLL);
+            long before = missing;
+            missing = missing(last);
+            idlePolls = missing < before ? 0 : idlePolls + 1;
+        }
+        synchronized (this) {
+            pending.removeIf(choice -> choice.command.equals(command(request.caller(), words)));
+        }
+        return LocalReply.ok("");
+    }
+
+    /** How far the nodes' listed jobs are behind these numbers. */
+    private long missing(Map<NodeId, Long> last) {
+        Map<NodeId, Long> gaps = new HashMap<>(last);
+        for (JobPart job : records.apply(part -> last.containsKey(part.node()))) {
+            long gap = last.getOrDefault(job.node(), 0L) - job.record().number();
+            gaps.computeIfPresent(job.node(), (_, known) -> Math.clamp(gap, 0, known));
+        }
+        return gaps.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    private static String command(Caller caller, List<String> words) {
+        return caller.uid() + "/" + words.stream().findFirst().orElse("");
+    }
+
     private synchronized LocalReply avoid(LocalRequest request) {
         List<String> words = request.arguments();
         view.get().nodes().stream()
@@ -193,44 +226,65 @@ public final class Placement {
         return line;
     }
 
-    /** {@code command} identifies the caller, which asks again after a refusal. {@code failed} has the IDs of nodes. */
+    /**
+     * @param command identifies the caller, which asks again after a refusal
+     * @param failed the IDs of nodes
+     * @param jobs the size of a sweep; 0 for a single job
+     * @param maxRunning the limit to divide; 0 for none
+     * @param shares null unless a limit has been divided before
+     */
     private record Question(
             String command,
-            int count,
-            GpuSearch search,
+            NodeLoad.Job job,
             List<String> failed,
             String context,
-            String sweep,
-            int share,
-            @Nullable Duration timeLimit,
             NodeChoice nodes,
-            boolean waitsHere) {}
+            int jobs,
+            int maxRunning,
+            @Nullable LimitShares shares) {
+        Choice choice(NodeView node, Instant now) {
+            return new Choice(command, node.id(), job.search().user(), job.gpus(), job.share(), now);
+        }
+    }
 
-    private static String value(List<String> words, String prefix) {
+    private static String value(List<String> words, String name) {
         return words.stream()
                 .skip(FIXED_ARGUMENTS)
-                .filter(word -> word.startsWith(prefix))
-                .map(word -> word.substring(prefix.length()))
+                .filter(word -> word.startsWith(name + "="))
+                .map(word -> word.substring(name.length() + 1))
                 .findFirst()
                 .orElse("");
+    }
+
+    private static @Nullable LimitShares shares(List<String> words) throws CommandException {
+        String text = value(words, MAX_RUNNING);
+        return LimitShares.isUndivided(text) ? null : LimitShares.parse(text);
     }
 
     private Question question(Caller caller, List<String> words) throws CommandException {
         Map<Boolean, List<String>> isContext = words.stream()
                 .skip(FIXED_ARGUMENTS)
-                .filter(word -> Stream.of(SWEEP, SHARE, TIME, WAITS_HERE).noneMatch(word::startsWith))
+                .filter(word -> !OPTION.matcher(word).lookingAt())
                 .collect(Collectors.partitioningBy(word -> word.startsWith("/")));
-        return new Question(
-                caller.uid() + "/" + words.getFirst(),
-                Integer.parseInt(words.get(2)),
+        String share = value(words, "share");
+        String jobs = value(words, "jobs");
+        String limit = value(words, MAX_RUNNING);
+        NodeLoad.Job job = new NodeLoad.Job(
                 search(words.get(3), caller.user()),
+                Math.max(1, Integer.parseInt(words.get(2))),
+                share.matches("[0-9]{1,2}") ? Integer.parseInt(share) : 1,
+                timeLimit(value(words, "time")),
+                value(words, "sweep"),
+                !value(words, "waits-here").isEmpty());
+        return new Question(
+                command(caller, words),
+                job,
                 Objects.requireNonNull(isContext.get(false)),
                 Objects.requireNonNull(isContext.get(true)).stream().findFirst().orElse(RefusedNodes.ALL_JOBS),
-                value(words, SWEEP),
-                value(words, SHARE).matches("[0-9]{1,2}") ? Integer.parseInt(value(words, SHARE)) : 1,
-                timeLimit(value(words, TIME)),
                 NodeChoice.of(words.get(1), view.get()),
-                !value(words, WAITS_HERE).isEmpty());
+                jobs.matches("[0-9]{1,4}|10000") ? Integer.parseInt(jobs) : 0,
+                limit.isEmpty() || !LimitShares.isUndivided(limit) ? 0 : LimitShares.parseCount(limit),
+                shares(words));
     }
 
     private static @Nullable Duration timeLimit(String text) throws CommandException {
@@ -246,12 +300,12 @@ public final class Placement {
                 question.nodes.isAny() ? "--node any" : "--node",
                 view.get().nodes().stream()
                         .filter(question.nodes::includes)
-                        .filter(node ->
-                                !node.state().hasReadGpus() || question.search.possible(node) >= question.count),
+                        .filter(node -> !node.state().hasReadGpus()
+                                || question.job.search().possible(node) >= question.job.gpus()),
                 now);
         try {
             String choice = placeAnywhere(question, now);
-            return leftOut.unheard(question.search.user(), notes, now).stream()
+            return leftOut.unheard(question.job.search().user(), notes, now).stream()
                             .map(note -> "note " + note + "\n")
                             .collect(Collectors.joining())
                     + choice;
@@ -261,31 +315,69 @@ public final class Placement {
     }
 
     private synchronized String placeAnywhere(Question question, Instant now) throws CommandException {
-        String user = question.search.user();
-        pending.remove(question.command);
+        String user = question.job.search().user();
+        pending.removeIf(choice -> choice.command.equals(question.command));
         Set<NodeId> avoided = refused.avoided(user, question.context, now);
         List<NodeView> candidates = candidates(question, now);
         String note = note(
                 candidates.stream().filter(node -> avoided.contains(node.id())).toList());
         List<NodeView> allowed =
                 candidates.stream().filter(node -> !avoided.contains(node.id())).toList();
-        NodeView best = choose(allowed, question, now)
-                .orElseThrow(() -> new CommandException(
-                        CommandException.NONE_FREE,
-                        question.failed.isEmpty() && note.isEmpty()
-                                ? "All suitable nodes are in maintenance."
-                                : ("No other node can take the job. Nothing was started. " + note).strip()));
-        if (!question.waitsHere || !best.self()) {
-            pending.put(question.command, new Choice(best.id(), user, question.count, question.share, now));
+        if (allowed.isEmpty()) {
+            throw new CommandException(
+                    CommandException.NONE_FREE,
+                    question.failed.isEmpty() && note.isEmpty()
+                            ? "All suitable nodes are in maintenance."
+                            : ("No other node can take the job. " + (question.jobs > 0 ? "" : "Nothing was started. ")
+                                            + note)
+                                    .strip());
         }
+        List<NodeLoad> loads = loads(allowed, question.job, now);
+        String choice = question.jobs > 0 ? split(loads, question, now) : choose(loads, question, now);
         Instant previous = lastChoices.put(user, now);
         boolean isInLoop =
                 previous != null && previous.plus(LeftOutNodes.LOOP_PAUSE).isAfter(now);
-        return (note.isEmpty() || isInLoop ? "" : "note " + note + "\n") + describe(best, user, now);
+        return (note.isEmpty() || isInLoop ? "" : "note " + note + "\n") + choice;
+    }
+
+    private String choose(List<NodeLoad> loads, Question question, Instant now) throws CommandException {
+        NodeView best = Collections.max(loads, NodeLoad.BY_FITNESS.thenComparing(NodeLoad.BY_LOAD))
+                .node();
+        if (!question.job.waitsHere() || !best.self()) {
+            pending.add(question.choice(best, now));
+        }
+        return describe(best, question.job.search().user(), now);
+    }
+
+    private String split(List<NodeLoad> loads, Question question, Instant now) throws CommandException {
+        SweepSplit split = new SweepSplit(loads, question.jobs, question.maxRunning);
+        List<String> lines = new ArrayList<>();
+        Map<String, Integer> shares = new LinkedHashMap<>();
+        for (Map.Entry<NodeLoad, List<Integer>> each : split.jobs().entrySet()) {
+            NodeView node = each.getKey().node();
+            int share = split.share(each.getKey());
+            shares.put(node.id().value(), share);
+            pending.addAll(Collections.nCopies(share, question.choice(node, now)));
+            lines.add("jobs " + each.getValue().stream().map(String::valueOf).collect(Collectors.joining(",")) + " "
+                    + describe(node, question.job.search().user(), now));
+        }
+        if (question.maxRunning > 0) {
+            lines.add(MAX_RUNNING + " " + new LimitShares(question.job.sweep(), shares).format());
+        }
+        return String.join("\n", lines);
     }
 
     private List<NodeView> candidates(Question question, Instant now) throws CommandException {
-        return suitable(question.count, question.search, question.nodes).stream()
+        List<NodeView> suitable = suitable(question.job.gpus(), question.job.search(), question.nodes).stream()
+                .filter(node -> question.shares == null || question.shares.includes(node))
+                .toList();
+        if (suitable.isEmpty()) {
+            throw new CommandException(
+                    CommandException.NONE_FREE,
+                    "No suitable node has a share of this sweep's --max-running. Submit the job again with corelink"
+                            + " run.");
+        }
+        return suitable.stream()
                 .filter(node -> !question.failed.contains(node.id().value())
                         && (node.self() || question.failed.size() < MAX_FAILED)
                         && node.maintenance(now).isEmpty())
@@ -343,24 +435,28 @@ public final class Placement {
         return suitable;
     }
 
-    /** The node with the most free GPUs to spare, or else with the shortest queue for its size. One that Slurm manages, that is about to reboot, or whose GPUs are paused, comes last. */
-    private Optional<NodeView> choose(List<NodeView> nodes, Question question, Instant now) {
+    private List<NodeLoad> loads(List<NodeView> nodes, NodeLoad.Job job, Instant now) {
         Map<NodeId, List<JobPart>> jobs = records
                 .apply(part -> part.record().labels().starter().isRun())
                 .stream()
                 .collect(Collectors.groupingBy(JobPart::node));
-        pending.values().removeIf(choice -> choice.time.plus(ARRIVAL).isBefore(now));
+        pending.removeIf(choice -> choice.time.plus(ARRIVAL).isBefore(now));
         jobs.values().forEach(this::settle);
-        return nodes.stream()
-                .map(node -> load(node, jobs.getOrDefault(node.id(), List.of()), question, now))
-                .max(Comparator.comparing((Load load) -> load.size >= question.count)
-                        .thenComparing(load -> SlurmNode.of(load.node).isEmpty())
-                        .thenComparing(load -> !PendingReboot.isOn(load.node))
-                        .thenComparing(load -> load.joins && load.spare >= 0)
-                        .thenComparing(load -> load.spare >= load.contested)
-                        .thenComparingDouble(Load::rank)
-                        .thenComparing(load -> load.node.self()))
-                .map(Load::node);
+        Map<NodeId, NodeLoad> loads = new LinkedHashMap<>();
+        for (NodeView node : nodes) {
+            List<JobRecord> open = jobs.getOrDefault(node.id(), List.of()).stream()
+                    .map(JobPart::record)
+                    .filter(record -> !record.isOver())
+                    .toList();
+            loads.put(node.id(), new NodeLoad(node, job, open, pauses.get(), now));
+        }
+        for (Choice choice : pending) {
+            NodeLoad load = loads.get(choice.node);
+            if (load != null) {
+                load.add(choice.user, choice.gpus, choice.share);
+            }
+        }
+        return List.copyOf(loads.values());
     }
 
     /** Only nodes of an encrypted cluster share their records, and only those that do can take a job over SSH. */
@@ -381,124 +477,12 @@ public final class Placement {
         for (JobPart job : jobs) {
             if (job.record().number() > last) {
                 seen.merge(node, job.record().number(), Math::max);
-                pending.values().stream()
+                pending.stream()
                         .filter(choice -> choice.node.equals(node)
                                 && choice.user.equals(job.record().labels().user()))
                         .findFirst()
-                        .ifPresent(pending.values()::remove);
+                        .ifPresent(pending::remove);
             }
         }
-    }
-
-    private Load load(NodeView node, List<JobPart> jobs, Question question, Instant now) {
-        GpuSearch search = question.search;
-        List<Gpu> paused = paused(pauses.get(), node, search, question.sweep, now);
-        List<JobRecord> open =
-                jobs.stream().map(JobPart::record).filter(job -> !job.isOver()).toList();
-        // Records usually arrive before heartbeats do.
-        Set<Integer> taken = open.stream()
-                .flatMap(job -> job.gpus().stream())
-                .map(JobRecord.GpuUse::index)
-                .collect(Collectors.toSet());
-        RunPeriod period = RunPeriod.of(search.user(), now, question.timeLimit);
-        List<Plan> plans = PlanReading.of(node.state()).plans();
-        List<Integer> blocked = node.state().gpus().stream()
-                .map(Gpu::index)
-                .filter(gpu -> period.blocker(plans, gpu).isPresent())
-                .toList();
-        List<Gpu> free = node.state().gpus().stream()
-                .filter(gpu -> !blocked.contains(gpu.index()))
-                .filter(gpu -> (!taken.contains(gpu.index()) || gpu.parts().size() > 1)
-                        && search.couldMatch(node, gpu)
-                        && !paused.contains(gpu))
-                .flatMap(gpu -> gpu.parts().stream())
-                .filter(gpu -> isFreeFor(search.user(), node, gpu))
-                .toList();
-        long contested = free.stream()
-                .filter(gpu -> period.firstConflict(plans, List.of(gpu.index())).isPresent())
-                .count();
-        // A job that fits passes those that wait for a firm reservation.
-        long passed = blocked.isEmpty()
-                ? open.stream()
-                        .filter(Placement::waitsForFirm)
-                        .mapToLong(job -> job.labels().requestedGpus())
-                        .sum()
-                : 0;
-        // In a large cluster, this node has only some of another one's queued jobs.
-        long queued = Math.max(
-                open.stream()
-                        .filter(JobRecord::isQueued)
-                        .mapToLong(job -> job.labels().requestedGpus())
-                        .sum(),
-                Math.round(Objects.requireNonNullElse(node.state().value(NodeMetric.WAITING), 0.0)));
-        long chosen = pending.values().stream()
-                .filter(choice -> choice.node.equals(node.id()))
-                .mapToLong(Choice::gpus)
-                .sum();
-        // A heartbeat can also be the first to show that one of those has started.
-        long started = node.state().host().reservations().reservations().stream()
-                .filter(each -> each.scheduler() == Reservation.Scheduler.CORELINK)
-                .flatMap(each -> each.gpus().stream())
-                .filter(gpu -> !taken.contains(gpu))
-                .count();
-        SharedLoad shared = new SharedLoad();
-        if (node.state().gpus().stream().anyMatch(gpu -> gpu.inventory().canBeShared())) {
-            open.stream()
-                    .filter(job -> Collections.disjoint(job.givenGpus(), blocked))
-                    .forEach(job -> shared.add(
-                            job.labels().user(), job.labels().options().share(), job.givenGpus()));
-            pending.values().stream()
-                    .filter(choice -> choice.node.equals(node.id()))
-                    .forEach(choice -> shared.add(choice.user, choice.share, List.of()));
-        }
-        int passengers = shared.passengers();
-        shared.add(search.user(), question.share, List.of());
-        boolean joins = shared.passengers() > passengers;
-        boolean isCounted = joins || (question.waitsHere && node.self());
-        long reserved = node.state().gpus().stream()
-                .filter(gpu -> search.couldMatch(node, gpu) && !paused.contains(gpu))
-                .filter(gpu -> blocked.contains(gpu.index()) || isLongReserved(search.user(), node, gpu, now))
-                .mapToLong(gpu -> gpu.parts().size())
-                .sum();
-        return new Load(
-                node,
-                free.size()
-                        - Math.max(0, queued - passed + chosen - passengers - started)
-                        - (isCounted ? 0 : question.count),
-                search.possible(node) - paused.size() - reserved,
-                joins,
-                contested);
-    }
-
-    private static boolean waitsForFirm(JobRecord job) {
-        WaitReason reason = job.findings().waiting();
-        return job.isQueued() && reason != null && reason.isFirmReservation();
-    }
-
-    /** Whether somebody else has reserved it for many more hours. How long a job will run is anybody's guess. */
-    static boolean isLongReserved(String user, NodeView node, Gpu gpu, Instant now) {
-        return new Row(node, gpu)
-                .reservations().stream()
-                        .filter(each -> !each.job()
-                                && !each.isUnidentified()
-                                && !each.user().equals(user))
-                        .anyMatch(each -> each.end() == null || each.end().isAfter(now.plus(LONG_RESERVATION)));
-    }
-
-    /** The node's GPUs that could match, but are paused for the sweep. */
-    static List<Gpu> paused(List<GpuPause> pauses, NodeView node, GpuSearch search, String sweep, Instant now) {
-        List<Integer> indexes = GpuPause.gpus(pauses, search.user(), sweep, node.id(), now);
-        return node.state().gpus().stream()
-                .filter(gpu -> indexes.contains(gpu.index()))
-                .filter(gpu -> search.couldMatch(node, gpu))
-                .toList();
-    }
-
-    /** As the node's queue will see it, within a minute. */
-    private static boolean isFreeFor(String user, NodeView node, Gpu gpu) {
-        boolean isOwn = new Row(node, gpu)
-                .reservations().stream().allMatch(each -> each.user().equals(user));
-        Availability availability = node.availability(gpu).without(Reason.RECENT_USE);
-        return (isOwn ? availability.without(Reason.RESERVED) : availability).isFree();
     }
 }

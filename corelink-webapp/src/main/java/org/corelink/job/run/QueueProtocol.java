@@ -16,7 +16,7 @@ final class QueueProtocol {
     static final String GREETING = "corelink-queue";
 
     /** Raise it for each new request or field. A client that needs one then knows why it's missing. */
-    static final int VERSION = 5;
+    static final int VERSION = 6;
 
     private final Map<String, Request> requests;
 

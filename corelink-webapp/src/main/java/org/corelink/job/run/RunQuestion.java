@@ -67,7 +67,7 @@ record RunQuestion(
         @Nullable List<String> arguments,
         JobOptions options) {
     /** The fields of the requests {@code run} and {@code submit}. */
-    static final String FIELDS = "gpus search for wait since zone name arg omitted time share first";
+    static final String FIELDS = "gpus search for wait since zone name arg omitted time share first max-running";
 
     /** Of 0.03.0. Adds the fields of a {@link Submission}. Only sent with {@code --name} or {@code --detach}. */
     static final String WITH_SUBMISSION = "corelink-run-3";

@@ -58,9 +58,8 @@ public final class RunService {
         List<QueueProtocol.Request> requests = new ArrayList<>(new RunnerService(queue, recorder).requests());
         RerunService reruns = new RerunService(queue, recorder.records());
         requests.addAll(reruns.requests());
-        SubmitService submissions = new SubmitService(queue, recorder.records(), reruns, admission, slurm, sweeps);
-        requests.addAll(submissions.requests());
-        requests.addAll(new BatchService(submissions, queue, admission).requests());
+        requests.addAll(new SubmitService(queue, recorder.records(), reruns, admission, slurm, sweeps).requests());
+        requests.addAll(new SweepChecks(queue, admission, slurm.slurm()).requests());
         requests.add(new EditService(queue, recorder).request());
         requests.add(sweeps.request());
         requests.add(QueueProtocol.Request.of(

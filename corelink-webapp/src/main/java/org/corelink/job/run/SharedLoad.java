@@ -28,6 +28,16 @@ final class SharedLoad {
         }
     }
 
+    /** Whether one more such job would need no GPU of its own. */
+    boolean hasRoom(String user, int share) {
+        Tally tally = tallies.get(new Sharers(user, share));
+        if (tally == null) {
+            return false;
+        }
+        int jobs = tally.running + tally.waiting;
+        return jobs % share != 0 || jobs / share < tally.gpus.size();
+    }
+
     /** How many of the waiting jobs need no GPU of their own. */
     int passengers() {
         return tallies.entrySet().stream()

@@ -82,6 +82,9 @@ public record SlurmService(
                 question.count(),
                 search,
                 !question.search().isBlank());
+        if (message.has("max-running")) {
+            connection.send("say Warning: Slurm doesn't keep to the --max-running of this job's sweep.");
+        }
         connection.send((takesTurns ? "turns\n" : "")
                 + QueueProtocol.line("slurm " + target.describe(message.text("node")) + " " + job.name()));
         return true;

@@ -3,7 +3,6 @@ package org.corelink.job.run;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.corelink.cluster.ClusterView;
@@ -16,7 +15,6 @@ import org.corelink.job.cluster.GpuPause;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.queue.PendingReboot;
-import org.corelink.node.NodeMetric;
 import org.corelink.shared.Impure;
 
 /** Notices queued jobs that another node could start now. They don't move by themselves. */
@@ -30,7 +28,7 @@ public final class StrandedJobs {
                 .filter(node -> Placement.isTrusted(node)
                         && node.maintenance(now).isEmpty()
                         && !PendingReboot.isOn(node)
-                        && Objects.requireNonNullElse(node.state().value(NodeMetric.WAITING), 0.0) == 0)
+                        && NodeLoad.waiting(node) == 0)
                 .toList();
         Set<List<Object>> seen = new HashSet<>();
         for (JobPart job : queued) {
@@ -38,6 +36,7 @@ public final class StrandedJobs {
             String text = labels.stored() == null ? null : labels.stored().search();
             RunPeriod period = RunPeriod.of(labels.user(), now, labels.options().timeLimit());
             if (text != null
+                    && labels.options().maxRunning() == null
                     && seen.add(List.of(
                             job.node(), text, labels.requestedGpus(), period, pauses.isEmpty() ? "" : labels.sweep()))
                     && Query.parse(text) instanceof QueryResult.Understood(Query query)) {
@@ -45,7 +44,7 @@ public final class StrandedJobs {
                 Optional<NodeView> free = idle.stream()
                         .filter(node -> !node.id().equals(job.node())
                                 && search.free(node, period)
-                                                - Placement.paused(pauses, node, search, labels.sweep(), now)
+                                                - NodeLoad.paused(pauses, node, search, labels.sweep(), now)
                                                         .size()
                                         >= labels.requestedGpus())
                         .findFirst();
