@@ -8,6 +8,8 @@ import static org.corelink.testing.Eventually.eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.Test;
@@ -88,7 +90,6 @@ class SweepCommandsIT extends SharedQueueHost {
         assertThat(lines(files)).isEqualTo(before);
     }
 
-    /** With {@code --node}, the jobs are submitted one by one. */
     @ParameterizedTest
     @ValueSource(strings = {"", "--node localhost"})
     void interruptedSweepHasPrintedExactlyItsJobs(String options) throws Exception {
@@ -134,7 +135,8 @@ class SweepCommandsIT extends SharedQueueHost {
         ''               | -INT -TERM | 143 | are missing
         ''               | HUP TERM   | 143 | are missing
         ''               | KILL       | 137 | The outcome of the next [0-9]+ is unknown
-        --node localhost | HUP TERM   | 143 | The outcome of the next 1 is unknown
+        --node localhost | HUP TERM   | 143 | are missing
+        --node any       | KILL       | 137 | (?s)Unknown: n=[0-9]+\\n.*The outcome of the next 100 is unknown
         """)
     void signalsEndASweepWhoseServerIsStopped(String options, String signals, int code, String summary)
             throws Exception {
@@ -166,6 +168,59 @@ class SweepCommandsIT extends SharedQueueHost {
                 "-INT -TERM");
 
         assertThat(output).contains("IDs weren't printed", "Submitted 3 of 3").endsWith("\n143");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --node localhost --param p=true,ture {p}                 | 127 | Command not found: 'ture'
+        --node any --param p=true,ture {p}                       | 127 | Command not found: 'ture'
+        --node localhost --param d=.,gone --output {d}/log true  | 1   | Can't write the log gone/log
+        --node localhost -n 99 --param n=1..2 echo {n}           | 6   | 99
+        """)
+    void laterJobIsRefusedBeforeTheFirstExists(String arguments, int code, String message) throws Exception {
+        String files = "find .local -type f 2>/dev/null | wc -l";
+        List<String> before = lines("0", files);
+
+        assertThat(node.as("0", "corelink run -d " + arguments))
+                .contains(message, "Submitted 0 of 2")
+                .endsWith("\n" + code);
+        assertThat(lines("0", files)).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--node any --first", "--node localhost --export none"})
+    void limitHoldsForRerunsAndLeavesRoomOnASharedGpu(String options) throws Exception {
+        List<String> ids = lines(
+                "0",
+                "rm -f go-*; corelink run -d --share 4 --max-running 2 " + options
+                        + " --param n=1..4 sh -c 'until [ -e go-{n} ]; do sleep 0.1; done; rm go-{n}' 2>/dev/null");
+        eventually(() -> assertThat(node.field(ids.get(2), "waitReason")).isEqualTo("max-running"));
+        lines("0", "touch go-1; corelink wait " + ids.getFirst());
+        String rerun = lines("0", "corelink rerun --first " + ids.getFirst()).getLast();
+        eventually(() -> assertThat(node.field(rerun, "waitReason")).isEqualTo("max-running"));
+
+        assertThat(lines("0", "corelink jobs -q running")).hasSize(2);
+        assertThat(node.as("0", "corelink jobs --long " + rerun)).contains("its sweep's --max-running");
+    }
+
+    @Test
+    void recipesForValuesMakeTheCommandsThatTheyDescribe() throws Exception {
+        String recipes = Files.readString(
+                Path.of(System.getProperty("corelink.sources"), "src", "site", "markdown", "recipes.md"));
+        String sweeps = Stream.of("amp=", "'options=", "config=")
+                .map(start -> recipe(recipes, "corelink run -d --param " + start, List.of("")))
+                .collect(Collectors.joining("\n"));
+
+        assertThat(lines("mkdir -p bin configs; touch train.py configs/{a,'b c'}.yaml; ln -sf /bin/echo bin/python;"
+                        + " PATH=$PWD/bin:$PATH; ids=$({\n" + sweeps + "\n} 2>/dev/null);"
+                        + " corelink wait $ids >/dev/null; for id in $ids; do corelink logs $id; done"))
+                .containsExactly(
+                        "train.py --amp",
+                        "train.py",
+                        "train.py --lr 1e-4 --batch 32",
+                        "train.py --lr 3e-4 --batch 64",
+                        "train.py --config configs/a.yaml",
+                        "train.py --config configs/b c.yaml");
     }
 
     @Test

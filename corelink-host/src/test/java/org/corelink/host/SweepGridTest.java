@@ -106,6 +106,10 @@ class SweepGridTest {
         --param x=1,123456789 --name {x}{x}{x}{x}{x} echo | 2   | x=123456789
         --param x=.,gone --output {x}/log echo            | 1   | Can't write the log gone/log
         --param x=echo,ehco {x}                           | 127 | Command not found: 'ehco'
+        --param x=@<(seq 150000) echo {x}                 | 2   | up to 10,000 jobs
+        --param x=1 --max-running 0 echo {x}              | 2   | from 1 to 10000
+        --param x=1 --max-running=50% echo {x}            | 2   | from 1 to 10000
+        --max-running 2 echo                              | 2   | the jobs of one --param command
         --param x=1 --no-wait echo {x}                    | 2   | --no-wait can't be used
         """)
     void invalidSweepIsRefusedAsAWhole(String arguments, int code, String message) throws Exception {
@@ -122,11 +126,68 @@ class SweepGridTest {
         --output log-{x} echo '{ a }' {} | ``
         --output /dev/null echo {x}      | ``
         echo {x} 'print(f"a={loss}")'    | ``
+        --param y=1 2 -- echo {x}{y}     | --param y=1,2
+        --param y=1 -n 2 echo {x}{y}     | ``
+        2 -- echo {x}                    | ``
+        echo {x} --max-running 2         | put that option in front
+        echo -u trian.py {x}             | trian.py doesn't exist
+        echo --gpus=2 src/a.sh {x}       | src/a.sh doesn't exist
+        echo {x}.py                      | f(1).py doesn't exist
+        echo train.py {x} new.py         | ``
+        echo --out new.py {x} a=b.py     | ``
+        echo --directory src run.py {x}  | ``
+        echo 'cd src; python a.py' {x}   | ``
+        ./docker run image a.py {x}      | ``
         """)
     void likelyMistakesGetAWarning(String arguments, String warning) throws Exception {
+        Files.createFile(directory.resolve("train.py"));
+        Files.createFile(Files.createDirectory(directory.resolve("src")).resolve("run.py"));
+        Files.copy(Path.of("/bin/true"), directory.resolve("docker"));
+
         String output = dryRun("--param 'x=f(1),[2]' " + arguments);
         assertThat(output).contains(warning).endsWith("\n0");
         assertThat(output.contains("Warning")).isEqualTo(!warning.isEmpty());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        1-3              | 1 2 3
+        08-10            | 08 09 10
+        0:4:2            | 0 2 4
+        1-5:2            | 1 3 5
+        1-3%2            | 1 2 3
+        1..3%2           | 1 2 3
+        1..3             | ``
+        0.1:0.5:0.1      | 0.1 0.2 0.3
+        1e-4-1e-2        | 0.1 0.2 0.3
+        *.yaml           | a.yaml
+        my configs/*     | 'my configs/b' 'my configs/c,d'
+        1e-5             | ``
+        -5               | ``
+        2024-01          | ``
+        2024-01-05       | ``
+        16:9             | ``
+        1-5,7-9          | ``
+        layer.*.weight_g | ``
+        2*3              | ``
+        """)
+    void loneRangeOrPatternGetsAWarningWithAFormThatWorks(String value, String advised) throws Exception {
+        Files.createFile(directory.resolve("a.yaml"));
+        Path configs = Files.createDirectory(directory.resolve("my configs"));
+        Files.createFile(configs.resolve("b"));
+        Files.createFile(configs.resolve("c,d"));
+
+        String output = dryRun("--param 'x=" + value + "' echo {x}");
+
+        assertThat(output)
+                .startsWith(advised.isEmpty() ? "echo " : "corelink: ")
+                .endsWith("\n0");
+        assertThat(output.lines().filter(line -> line.contains("Warning")))
+                .hasSize(advised.isEmpty() ? 0 : 1)
+                .allSatisfy(line -> assertThat(
+                                String.join(" ", commands(line.substring(line.indexOf("--param")) + " echo {x}"))
+                                        .replace("echo ", ""))
+                        .isEqualTo(advised));
     }
 
     @Test

@@ -90,6 +90,11 @@ final class Habits {
                     });
         }
         String option = word.split("=", 2)[0];
+        if (option.equals("--max-running") && (command == Subcommand.EDIT || command == Subcommand.RERUN)) {
+            return Optional.of(
+                    "A sweep keeps its limit. For another one, kill its queued jobs, and submit them with 'corelink"
+                            + " run'.");
+        }
         return switch (command) {
             case LOGS ->
                 Optional.of("For the last lines, use --tail N.").filter(_ -> option.matches("-l|--lines|-[0-9]++"));
@@ -119,6 +124,9 @@ final class Habits {
                     case "-D", "--chdir", "--workdir", "--working-directory" ->
                         "The job runs in your current directory, so use cd first.";
                     case "-a", "--array" -> "For several jobs, use -d --param i=1..8, and write {i} in the command.";
+                    case "--max-concurrent", "--max-parallel", "--parallel", "--max-jobs" ->
+                        "To limit how many jobs of a --param sweep run at a time, use --max-running N.";
+                    case "--gpu" -> "Use -n for the number of GPUs, or --search gpu=1 for a specific one.";
                     case "--after", "--dependency" -> "To start after another job, use 'corelink wait' first.";
                     case "--nice", "--priority" ->
                         "Jobs have no priorities. To go ahead of your own queued jobs, use --first.";

@@ -51,6 +51,7 @@ final class Settings implements IDefaultValueProvider {
             "time",
             "share",
             "first",
+            "max-running",
             "param",
             "snapshot",
             "tagged",

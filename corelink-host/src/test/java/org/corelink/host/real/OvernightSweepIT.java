@@ -201,7 +201,7 @@ class OvernightSweepIT {
 
     /** Runs late, because a summary waits two minutes for more jobs. The tests in between use other accounts. */
     @Test
-    @Order(Integer.MAX_VALUE - 3)
+    @Order(Integer.MAX_VALUE - 4)
     void sweepSendsItsFirstFailureAndOneSummaryForEachNode() throws IOException {
         long nodes = field(jobs(ws1, "user:anna failed"), "shortId").stream()
                 .map(id -> id.substring(0, 3))
@@ -362,7 +362,7 @@ class OvernightSweepIT {
 
     /** Runs after the test of anna's emails, to which it would add. */
     @Test
-    @Order(Integer.MAX_VALUE - 2)
+    @Order(Integer.MAX_VALUE - 3)
     void rerunResumesAfterAnyEndingAndLeavesItsResultInTheProject() throws IOException {
         ws1.tryAs("ben", "corelink kill --yes --force mine");
         Map<Training, String> ids = new HashMap<>();
@@ -499,11 +499,9 @@ class OvernightSweepIT {
 
     /** Runs late, because ws2 keeps its earlier release. */
     @Test
-    @Order(Integer.MAX_VALUE - 1)
+    @Order(Integer.MAX_VALUE - 2)
     void snapshotTravelsBothWaysAcrossReleases() throws IOException {
-        Lab.providePackages(List.of(ws2), "4a5e157f1", "0.03.3");
-        Lab.install(ws2, "former");
-        ws2.restartCoreLink();
+        downgradeWs2("4a5e157f1", "0.03.3");
         giveCarlaAKey(ws2);
         for (Training training :
                 List.of(new Training("carla", ws1, ws2, "to-former"), new Training("carla", ws2, ws1, "from-former"))) {
@@ -514,6 +512,129 @@ class OvernightSweepIT {
                     + training.submit("sh -c 'sh train.sh; echo 2 >outputs/score; echo 3 >unignored'"));
             assertThat(training.collect("checkpoints/result outputs/score unignored"))
                     .isEqualTo("edited code from step 0 on " + training.node().name() + "\n2\n3");
+        }
+    }
+
+    private static void downgradeWs2(String commit, String version) throws IOException {
+        Lab.providePackages(List.of(ws2), commit, version);
+        Lab.install(ws2, "former");
+        ws2.restartCoreLink();
+    }
+
+    private static String ben(String script) throws IOException {
+        return ws1.runAs("ben", "mkdir -p night; cd night; " + script);
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void sixHundredJobsOutlastAPowerCutAndACrashAndASecondSweepLeavesRoom() throws IOException {
+        ws1.tryAs("ben", "corelink kill --yes --force mine");
+        downgradeWs2("4a5e157f1", "0.03.3");
+        await(() -> assertThat(ws1.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
+        ben("for node in ws1 ws2 ws3; do corelink run -d --node $node -n 4 --name filler sleep 3000; done; : >ids");
+        ws1.spawn(
+                "ben",
+                "sh -c 'cd night; corelink run -d --node any --param n=1..600 sh -c \"echo {n} \\$CORELINK_JOB_ID"
+                        + " >>starts\" >ids 2>notes; echo $? >code'");
+
+        await(() -> assertThat(ben("cat ids").lines()).hasSizeGreaterThan(30));
+        ws1.run("systemctl kill --kill-whom main --signal KILL corelink");
+        await(Duration.ofMinutes(3), () -> assertThat(ben("cat ids").lines()).hasSizeGreaterThan(150));
+        ws3.run("ip link set eth0 down");
+        await(() -> assertThat(ben("cat notes")).contains("Waiting for ws3."));
+        ws3.run("pkill -KILL -u ben; ip link set eth0 up");
+        reboot(ws3, "ben");
+        await(Duration.ofMinutes(6), () -> ben("test -s code"));
+
+        String notes = ben("cat notes");
+        List<String> ids = ben("cat ids").lines().toList();
+        List<String> unknown = Pattern.compile("Unknown: n=([0-9]+)")
+                .matcher(notes)
+                .results()
+                .map(each -> each.group(1))
+                .toList();
+        assertThat(notes).contains("Skipping ws3").doesNotContain("issing");
+        assertThat(ben("cat code")).isEqualTo(unknown.isEmpty() ? "0" : "255");
+        assertThat(ids.size() + unknown.size()).isEqualTo(600);
+        assertThat(ids.stream().map(id -> id.substring(0, 3)).distinct()).hasSize(3);
+        ben("corelink kill --yes filler running; corelink wait mine >/dev/null || true");
+        await(
+                Duration.ofMinutes(10),
+                () -> assertThat(jobs(ws1, "user:ben -finished")).isEmpty());
+        List<String> starts = ben("sort -n starts").lines().toList();
+        assertThat(starts.stream().map(line -> line.split(" ", 2)[0])).doesNotHaveDuplicates();
+        assertThat(starts.stream()
+                        .map(line -> line.split(" ", 2))
+                        .filter(words -> !unknown.contains(words[0]))
+                        .map(words -> words[1]))
+                .containsExactlyElementsOf(ids);
+
+        limitedSweepLeavesRoomForAColleague();
+    }
+
+    private static void limitedSweepLeavesRoomForAColleague() throws IOException {
+        ws1.write(
+                "/home/ben/night/limited.sh",
+                "echo 1 >>changes; until [ -e go ]; do sleep 0.2; done; sleep 1; echo -1 >>changes; [ $1 -gt 3 ]\n");
+        await(() -> assertThat(ws1.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
+        String sweep = "--max-running 2 --name limited --param n=1..12 sh limited.sh {n}";
+        assertThat(ws1.tryAs("ben", "cd night; corelink run -d --node ws2 " + sweep)
+                        .output())
+                .contains("doesn't know --max-running", "Submitted 0 of 12");
+        List<String> ids =
+                ben("corelink run -d --node any " + sweep + " 2>notes").lines().toList();
+        assertThat(ids.stream().map(id -> id.substring(0, 3)).distinct()).containsExactlyInAnyOrder("ws1", "ws3");
+        await(() -> assertThat(field(jobs(ws1, "limited queued"), "waitReason"))
+                .hasSize(10)
+                .containsOnly("max-running"));
+
+        ws1.runAs("admin", "corelink run -d --node any --name colleague --param n=1001..1010 sleep {n}");
+        await(() -> assertThat(jobs(ws1, "colleague running")).hasSize(10));
+        ws1.runAs("admin", "corelink kill --yes colleague");
+        ws3.restartCoreLink();
+        ben("touch go; corelink wait " + ids.getFirst() + " || corelink rerun --node any " + ids.getFirst());
+        assertThat(ws1.tryAs("ben", "corelink rerun --node ws2 " + ids.getFirst())
+                        .output())
+                .contains("has no share");
+
+        await(
+                Duration.ofMinutes(2),
+                () -> assertThat(ben("cat changes").lines()).hasSize(26));
+        assertThat(ben("awk '{ now += $1; if (now > most) most = now } END { print most }' changes"))
+                .isEqualTo("2");
+    }
+
+    @Test
+    void sweepIsCheckedOnEveryNodeAndUsesOneSessionOnEach() throws IOException {
+        ws1.run("install -d -o ben /srv/logs");
+        await(() -> assertThat(ws1.rows("free", "node")).hasSize(3 * StandInGpus.COUNT));
+        String sessions = "mkdir -p bin; printf '#!/bin/sh\\n"
+                + "[ $1 = -G ] || echo >>~/night/sessions; exec /usr/bin/ssh \"$@\"' >bin/ssh; chmod +x bin/ssh; :"
+                + " >sessions; PATH=$PWD/bin:$PATH; ";
+        try {
+            RealHost.Result refused = ws1.tryAs(
+                    "ben", "corelink run -d --node ws2 --name batched --param d=/tmp,/srv/logs --output {d}/log true");
+            assertThat(refused.output()).contains("Can't write the log /srv/logs/log on ws2", "Submitted 0 of 2");
+            assertThat(refused.exitCode()).isOne();
+
+            List<String> ids = ben(sessions
+                            + "corelink run -d --node any --first --name batched --param n=1..400 sh -c 'sleep 1000'"
+                            + " {n} trian.py 2>notes")
+                    .lines()
+                    .toList();
+
+            assertThat(ben("wc -l <sessions")).isEqualTo("2");
+            assertThat(ben("cat notes")).contains("trian.py doesn't exist on ws1", "on ws2", "on ws3");
+            await(() -> assertThat(ws3.runAs(
+                                    "ben",
+                                    "corelink logs --all --tail 1 sweep:" + ids.getFirst()
+                                            + " | awk '{ print $1, $2 }'")
+                            .lines())
+                    .containsExactlyElementsOf(IntStream.range(0, 400)
+                            .mapToObj(i -> ids.get(i) + " n=" + (i + 1))
+                            .toList()));
+        } finally {
+            ws1.tryAs("ben", "corelink kill --yes batched");
         }
     }
 
@@ -559,9 +680,7 @@ class OvernightSweepIT {
     @Order(Integer.MAX_VALUE)
     void gridOutlastsACrashAndIsOneTableAcrossReleases() throws Exception {
         ws1.tryAs("ben", "corelink kill --yes --force mine");
-        Lab.providePackages(List.of(ws2), "7349f959", "0.03.2");
-        Lab.install(ws2, "former");
-        ws2.restartCoreLink();
+        downgradeWs2("7349f959", "0.03.2");
         ws3.run("corelink drain");
         await(() -> assertThat(ws1.rows("free", "node"))
                 .hasSize(2 * StandInGpus.COUNT)
@@ -682,11 +801,21 @@ class OvernightSweepIT {
     void killFindsJobsThatWereJustSentToAnotherNode() throws IOException {
         assertThat(ws1.runAs(
                                 "ben",
-                                "corelink run -d --node ws2 --name typo --param n=1001..1008 sleep {n} &>/dev/null;"
+                                "corelink run -d --node ws2 --name typo --param n=1001..1700 sleep {n} &>/dev/null;"
                                         + " corelink kill --yes typo")
                         .lines())
                 .filteredOn(line -> line.matches("(Killed|Cancelled) ws2/.*"))
-                .hasSize(8);
+                .hasSize(700);
+    }
+
+    @Test
+    void killAndRerunKnowWhatTheOtherHasJustDone() throws IOException {
+        assertThat(ws1.runAs("ben", """
+            ids=($(corelink run -d --node ws2 --name paused --param n=1001..1006 sleep {n} 2>/dev/null))
+            corelink kill --yes paused >/dev/null; corelink rerun --yes --all sweep:$ids >/dev/null; corelink kill --yes paused
+            """).lines())
+                .filteredOn(line -> line.matches("(Killed|Cancelled) ws2/.*"))
+                .hasSize(6);
     }
 
     @Test
@@ -707,11 +836,12 @@ class OvernightSweepIT {
     @Test
     void interruptedSweepOnAnotherNodeHasPrintedExactlyItsJobs() throws IOException {
         try (SshSession ben = ws1.sshWithTerminal("ben")) {
-            ben.type("corelink run -d --node ws2 --name halved --param n=1000..1499 sleep {n} >halved");
-            await(() -> assertThat(ben.output()).contains(" 5 of 500 jobs"));
+            ben.type("corelink run -d --node ws2 --name halved --param n=1000..2899 sleep {n} >halved");
+            await(() -> assertThat(ben.output()).contains(" 5 of 1900 jobs"));
             ben.type("\003");
             await(() -> assertThat(ben.output()).contains("are missing"));
-            assertThat(field(jobs(ws2, "name:halved"), "shortId"))
+            assertThat(ws2.runAs("ben", "corelink jobs -q name:halved 2>/dev/null")
+                            .lines())
                     .containsExactlyInAnyOrderElementsOf(
                             ws1.runAs("ben", "cat halved").lines().toList());
         } finally {

@@ -97,6 +97,10 @@ public final class ReservationSyntax {
                             "NAME=VALUES",
                             "With -d, submit a job for each value, with {NAME} replaced. Write a list (a,b), a range"
                                     + " (1..8) or @FILE for its lines. Several parameters give every combination."),
+                    Option.value(
+                            "--max-running",
+                            "N",
+                            "With --param, run at most N of its jobs at a time, on all nodes together."),
                     Option.flag("--dry-run", "With -d, only print the commands."),
                     SEARCH,
                     TIME,
