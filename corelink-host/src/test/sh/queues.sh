@@ -73,6 +73,22 @@ END
     exit 1
 }
 
+# start_sshd NAME ADDRESS [COMMAND...]: root may log in with a new key. Only this mount namespace sees the changes to /etc and /run.
+start_sshd() {
+    if [[ ! -e key ]]; then
+        mkdir etc etc.work
+        mount -t overlay overlay -o "lowerdir=/etc,upperdir=$directory/etc,workdir=$directory/etc.work" /etc
+        mount -t tmpfs -o mode=755 tmpfs /run
+        mkdir -p /run/sshd /etc/ssh
+        id sshd &>/dev/null || useradd --system sshd
+        ssh-keygen -q -t ed25519 -N '' -f key
+        printf '%s\n' "IdentityFile $directory/key" "UserKnownHostsFile $directory/hosts" 'StrictHostKeyChecking no' >/etc/ssh/ssh_config
+    fi
+    printf '%s\n' "Host $1" "HostName $2" >>/etc/ssh/ssh_config
+    "${@:3}" /usr/sbin/sshd -f /dev/null -h "$directory/key" -o "AuthorizedKeysFile $directory/key.pub" -o StrictModes=no -o UsePAM=yes \
+        -o "SetEnv PATH=${CORELINK%/*}:$PATH XDG_STATE_HOME=$directory"
+}
+
 remove_directory() {
     findmnt --list --noheadings --output TARGET | { grep "^$directory/" || true; } | xargs -r umount --lazy
     rm -rf "$directory"
@@ -128,6 +144,7 @@ processes() {
         CoreLink) roots+=" $(pgrep -x corelink-runner)" ;;
         CoreLink+Slurm) roots="${daemons[CoreLink]} ${daemons[Slurm]}" ;;
         caller) roots+=" $(pgrep -x ssh)" ;;
+        all) roots=1 ;;
         task-spooler) roots=$(pgrep -x tsp) ;;
     esac
     level=$(xargs <<<"$roots")
