@@ -382,6 +382,7 @@ class OvernightSweepIT {
                         training.type("corelink kill " + id);
                     } else if (ending == Ending.REBOOT) {
                         reboot(training.node(), training.user());
+                        awaitRecordsOf(training.node());
                     }
                     // Not "corelink wait", which a user needn't run before a rerun.
                     await(() -> assertThat(field(jobs(ws1, id), "resultCause")).containsExactly(ending.cause));
@@ -409,6 +410,9 @@ class OvernightSweepIT {
             printf '[Service]\\nBindReadOnlyPaths=/run/boot_id:/proc/sys/kernel/random/boot_id\\n' >boot.conf
             systemctl daemon-reload; systemctl start corelink
             """.formatted(user));
+    }
+
+    private static void awaitRecordsOf(RealHost host) {
         for (RealHost each : List.of(host, ws1)) {
             await(
                     Duration.ofMinutes(2),
