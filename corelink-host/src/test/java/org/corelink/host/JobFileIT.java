@@ -432,7 +432,7 @@ class JobFileIT extends SharedQueueHost {
 
     @Test
     void serverStatesItsVersionAndRefusesWhatItDoesNotKnow() throws Exception {
-        assertThat(request(BEN, "request=fly")).matches("server 5 \\S+\nend 4 .*doesn't know the request \"fly\".*\n0");
+        assertThat(request(BEN, "request=fly")).matches("server 6 \\S+\nend 4 .*doesn't know the request \"fly\".*\n0");
         assertThat(request(BEN, "request=run priority=9")).contains("end 4 ", "doesn't know the field \"priority\"");
         assertThat(request(BEN, "request=exit code=1 code=2")).contains("end 2 ", "twice");
         assertThat(request(BEN, "request=runner")).contains("end 1 ", "gets no jobs");
