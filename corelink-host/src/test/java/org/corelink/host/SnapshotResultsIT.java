@@ -49,7 +49,7 @@ class SnapshotResultsIT {
         echo extra >.git/info/exclude; snap sh -c 'echo 1 >extra'; move | extra:1
         mkdir -p ~/.config/git; echo own >~/.config/git/ignore; snap sh -c 'echo 1 >own'; move | own:1
         git init -q lib; echo o >lib/.gitignore; touch lib/a.py; snap sh -c 'echo 1 >lib/o'; move; cat lib/o | 1
-        snap sh -c 'echo 1 >"$0"' $':(x\\n\\xff.pt'; move; cat ./:*; rm ./:* | 1
+        snap sh -c 'echo 1 >"$0"' $':(x\\n\\xff.pt'; move; cat <./:*; rm ./:* | 1
         snap sh -c 'mkdir ck; echo 1 >ck/a'; snap sh -c 'echo 2 >>ck/a'; edit; snap cat ck/a; copies | 1 2 2 ck/a:1 ck/a:2
         snap sh -c 'mkdir ck; echo 1 >ck/a'; move; rm -r ck; snap sh -c 'mkdir ck; echo 2 >ck/b'; move | ck/b:2
         echo 0 >m.pt; snap sh -c 'echo 1 >t; mv t m.pt'; move; cat .corelink-snapshots/*/{.corelink-replaced/1/,}m.pt | 0 1 m.pt:1

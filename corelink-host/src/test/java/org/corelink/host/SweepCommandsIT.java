@@ -211,7 +211,8 @@ class SweepCommandsIT extends SharedQueueHost {
                 .map(start -> recipe(recipes, "corelink run -d --param " + start, List.of("")))
                 .collect(Collectors.joining("\n"));
 
-        assertThat(lines("mkdir -p bin configs; touch train.py configs/{a,'b c'}.yaml; ln -sf /bin/echo bin/python;"
+        assertThat(lines("mkdir -p bin configs; touch train.py configs/{a,'b c'}.yaml;"
+                        + " echo 'echo \"$@\"' >bin/python; chmod +x bin/python;"
                         + " PATH=$PWD/bin:$PATH; ids=$({\n" + sweeps + "\n} 2>/dev/null);"
                         + " corelink wait $ids >/dev/null; for id in $ids; do corelink logs $id; done"))
                 .containsExactly(
