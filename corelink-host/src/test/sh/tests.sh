@@ -106,6 +106,8 @@ test_classes() {
     local class unit=NONE integration=NONE options=() image=${CORELINK_TESTED_IMAGE:-$ROOT/corelink-host/target/corelink}
     for class in "${@:2}"; do
         if [[ ${class%%#*} == *Test ]]; then unit+=,$class; else integration+=,$class; fi
+        # Some only have tests in nested classes.
+        [[ $suite || ${class%%#*} == *Test ]] || integration+=,${class/IT/IT\$*}
     done
     [[ $1 == gossip ]] || options+=(-am -Dskip.gossip.tests process-test-classes)
     [[ $1 != host ]] || options+=(-Dskip.webapp.tests)
