@@ -80,7 +80,7 @@ final class JobDetail {
         detail.add(
                 "Sharing", job.options().isShared() ? "up to " + job.options().share() + " jobs per GPU" : "");
         Optional.ofNullable(job.options().maxRunning())
-                .ifPresent(limit -> detail.add("Sweep", "up to " + limit.jobs() + " running on this job's node"));
+                .ifPresent(limit -> detail.add("At a time", "up to " + limit.jobs() + " of its sweep on its node"));
         detail.add("Ended", entry.end() == null ? "" : time.format(entry.end()));
         detail.add(
                 "Diagnosis",
