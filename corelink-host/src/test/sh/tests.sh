@@ -107,7 +107,7 @@ test_classes() {
     for class in "${@:2}"; do
         if [[ ${class%%#*} == *Test ]]; then unit+=,$class; else integration+=,$class; fi
         # Some only have tests in nested classes.
-        [[ $suite || ${class%%#*} == *Test ]] || integration+=,${class/IT/IT\$*}
+        if [[ ! $suite && ${class%%#*} == *IT ]] && grep -qs @Nested "$(sources "$class")"; then integration+=,${class/IT/IT\$*}; fi
     done
     [[ $1 == gossip ]] || options+=(-am -Dskip.gossip.tests process-test-classes)
     [[ $1 != host ]] || options+=(-Dskip.webapp.tests)
