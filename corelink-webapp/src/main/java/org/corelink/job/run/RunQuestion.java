@@ -244,18 +244,32 @@ record RunQuestion(
     /** The job as its record describes it. {@code wrapper} is null unless the process is a detached job of 0.03.0. */
     RunRequest toRequest(RunningProcess process, @Nullable RunningProcess wrapper) {
         LinuxProcess source = LinuxProcess.of(process.pid());
-        List<String> words = arguments == null ? command(source.arguments()) : arguments;
+        return toRequest(
+                process,
+                user(process),
+                source.workingDirectory().map(Path::toString).orElse(""),
+                arguments == null ? command(source.arguments()) : arguments,
+                wrapper);
+    }
+
+    /** The same for a further job of a batch, without reading its process again. */
+    RunRequest toRequestLike(RunRequest first) {
+        return toRequest(first.process(), first.user(), first.command().directory(), Objects.requireNonNull(arguments), null);
+    }
+
+    private RunRequest toRequest(
+            RunningProcess process, String user, String directory, List<String> words, @Nullable RunningProcess wrapper) {
         String script =
                 words.isEmpty() ? RunRequest.SHELL : PrintableText.clean(JobName.of(words), Reservation.MAX_PURPOSE);
         return new RunRequest(
                 process,
-                user(process),
+                user,
                 submission.name().isEmpty() ? script : submission.name(),
                 count,
                 since(Uptime.now()),
                 new JobCommand(
                         words.stream().map(ShellWord::of).collect(Collectors.joining(" ")),
-                        source.workingDirectory().map(Path::toString).orElse(""),
+                        directory,
                         submission.log(),
                         "",
                         "",

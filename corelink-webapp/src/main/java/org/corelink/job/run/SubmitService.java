@@ -63,6 +63,9 @@ record SubmitService(
 
     private static final Set<String> BATCH_FIELDS = Set.of(FIELDS.split(" ", -1));
 
+    private static final List<String> SHARED_FIELDS =
+            List.of("gpus search private port sweep time share first max-running".split(" ", -1));
+
     /** A job as its client has sent it. */
     private record Submission(
             QueueMessage message, RunQuestion question, RunRequest request, GpuSearch search, String sweep) {}
@@ -208,12 +211,12 @@ record SubmitService(
         List<Submission> jobs = new ArrayList<>();
         for (QueueMessage message : messages) {
             message.allowOnly(BATCH_FIELDS);
-            for (String shared : "gpus search private port sweep time share first max-running".split(" ", -1)) {
+            for (String shared : SHARED_FIELDS) {
                 if (!message.text(shared).equals(messages.getFirst().text(shared))) {
                     throw CommandException.usage("The jobs of a batch differ in the field \"" + shared + "\".");
                 }
             }
-            jobs.add(read(message, client));
+            jobs.add(jobs.isEmpty() ? read(message, client) : readLike(jobs.getFirst(), message));
         }
         return jobs;
     }
@@ -223,11 +226,21 @@ record SubmitService(
         RunRequest request = question.toRequest(client, null);
         GpuSearch search = new GpuSearch(
                 question.query(), request.user(), admission.messages().view());
+        requireFile(message);
+        return new Submission(message, question, request, search, sweeps.of(message, request));
+    }
+
+    private static Submission readLike(Submission first, QueueMessage message) throws CommandException, IOException {
+        requireFile(message);
+        RunQuestion question = RunQuestion.of(message);
+        return new Submission(message, question, question.toRequestLike(first.request), first.search, first.sweep);
+    }
+
+    private static void requireFile(QueueMessage message) throws CommandException {
         if (!RunQuestion.isPath(message.text("file"))) {
             throw CommandException.usage("The job file's path can have at most " + JobCommand.MAX_PATH_LENGTH
                     + " printable characters. Set XDG_STATE_HOME to another directory.");
         }
-        return new Submission(message, question, request, search, sweeps.of(message, request));
     }
 
     /** Empty unless an earlier submission of this job file is known. */
