@@ -285,6 +285,7 @@ class CommandAgreementIT {
                                                         .contains(name)
                                                 ? "-d "
                                                 : "")
+                                        + (name.equals("--max-running") ? "-d --param n=1 " : "")
                                         + name + " "
                                         + value + " true {n}"))))
                         .as(name)
