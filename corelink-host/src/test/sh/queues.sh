@@ -73,7 +73,7 @@ END
     exit 1
 }
 
-# start_sshd NAME ADDRESS [COMMAND...]: root may log in with a new key. Only this mount namespace sees the changes to /etc and /run.
+# start_sshd NAME ADDRESS [COMMAND...]: root may log in with a new key, and without its own startup files. Only this mount namespace sees the changes to /etc and /run.
 start_sshd() {
     if [[ ! -e key ]]; then
         mkdir etc etc.work
@@ -86,7 +86,7 @@ start_sshd() {
     fi
     printf '%s\n' "Host $1" "HostName $2" >>/etc/ssh/ssh_config
     "${@:3}" /usr/sbin/sshd -f /dev/null -h "$directory/key" -o "AuthorizedKeysFile $directory/key.pub" -o StrictModes=no -o UsePAM=yes \
-        -o "SetEnv PATH=${CORELINK%/*}:$PATH XDG_STATE_HOME=$directory"
+        -o "SetEnv PATH=${CORELINK%/*}:$PATH XDG_STATE_HOME=$directory HOME=$directory"
 }
 
 remove_directory() {
