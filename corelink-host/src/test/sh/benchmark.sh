@@ -20,7 +20,7 @@ queue_benchmark() {
     local name
     build_application
     "$ROOT/corelink-host/src/test/sh/fetch-programs" "$ROOT/target/programs" systemd task-spooler pueue slurm
-    for name in queue submit sweep nodes snapshot; do
+    for name in queue submit sweep nodes table snapshot; do
         unshare --net --mount --pid --fork --kill-child --mount-proc \
             "$ROOT/corelink-host/src/test/sh/benchmark-$name" "$ROOT/corelink-host/target/corelink" "$ROOT/target/programs" "$@"
     done

@@ -15,7 +15,7 @@ const RESORT_MS = 10_000;
 const section = document.getElementById('jobs');
 const box = document.getElementById('q');
 const part = document.getElementById('part');
-const cells = new Map(); // row id -> texts, from left to right
+const cells = new Map(); // row id -> texts, by the numbers in data-live
 
 let typing = null;
 let loading = 0;
@@ -23,8 +23,10 @@ let loadedAt = performance.now();
 
 function showCells() {
   for (const link of part.querySelectorAll('[data-row]')) {
-    const places = link.closest('tr').querySelectorAll('[data-live]');
-    cells.get(link.dataset.row)?.forEach((text, index) => places[index].textContent !== text && write(places[index], text));
+    const texts = cells.get(link.dataset.row);
+    for (const place of texts ? link.closest('tr').querySelectorAll('[data-live]') : []) {
+      if (place.textContent !== texts[place.dataset.live]) write(place, texts[place.dataset.live]);
+    }
   }
 }
 
@@ -124,7 +126,7 @@ part.addEventListener('submit', (event) => {
 });
 // A link that is clicked before the search results arrive keeps what was typed.
 section.addEventListener('click', ({ target }) => {
-  const link = target.closest('#tabs a, #periods a, .sort, .pager a');
+  const link = target.closest('#tabs a, #periods a, #earlier, .sort, .pager a');
   if (link) link.href = withSearch(link.href);
 });
 document.addEventListener('keydown', (event) => {

@@ -170,12 +170,12 @@ class DemoIT {
         assertThat(shown)
                 .contains(
                         "Pretend GPU",
-                        "demo/21",
-                        "demo/23",
+                        "demo/22",
+                        "demo/24",
                         "lr=3e-4",
                         "out of GPU memory",
                         "ValueError: loss is NaN",
-                        "demo/24");
+                        "demo/25");
         assertThat(welcome).doesNotContain("SSH");
         assertThat(suggestions(welcome)).hasSize(3).noneMatch(line -> line.contains("--port"));
         for (String line : suggestions(welcome)) {
@@ -221,7 +221,7 @@ class DemoIT {
             assertThat(browser.texts("tr.sweep"))
                     .filteredOn(row -> row.contains("20 jobs"))
                     .hasSize(1);
-            browser.awaitText("tr.sweep:has([data-row$='-21'])", "3 jobs");
+            browser.awaitText("tr.sweep:has([data-row$='-22'])", "3 jobs");
             List<Integer> counts =
                     browser.texts("#tabs small").stream().map(Integer::valueOf).toList();
             assertThat(counts.stream().skip(1).mapToInt(Integer::intValue).sum())
@@ -230,8 +230,14 @@ class DemoIT {
             assertThat(browser.texts("tbody tr:has(a[tabindex='0'])")).hasSize(1);
             browser.screenshot("demo-jobs");
 
-            browser.click(DEMO_SWEEP + " .causes a[href$=ValueError]");
-            browser.awaitText("#sweep-search", "sweep:");
+            browser.click(DEMO_SWEEP + " .job-link");
+            browser.awaitText("#sweep-search", "sweep:demo/1+");
+            browser.awaitText("#rows thead", "batch", "lr");
+            browser.awaitText("tr:has([data-row$='-21'])", "rerun of demo/10", "512", "+--batch 128");
+            browser.awaitText(".findings", "batch=512", "out of GPU memory");
+            browser.click(".causes a[href$=ValueError]");
+            browser.click("#earlier");
+            browser.awaitText("#earlier", "Hide");
             assertThat(browser.texts("tr.job-failed")).isNotEmpty().allMatch(row -> row.contains("ValueError"));
             browser.click("tr.job-failed .job-link[data-row$='-2']");
             browser.awaitText(".problems", "ValueError (exit code 1)");
@@ -266,8 +272,8 @@ class DemoIT {
             assertThat(piped("./corelink jobs -q sweep:demo/20 queued 2>/dev/null"))
                     .isEmpty();
             assertThat(piped("./corelink jobs -q mine stopped").lines())
-                    .contains("demo/19")
-                    .doesNotContain("demo/24", "demo/25");
+                    .contains("demo/19", "demo/25", "demo/26")
+                    .doesNotContain("demo/22", "demo/23", "demo/24");
             assertThat(piped("./corelink jobs -q mine running")).isNotEmpty();
         }
     }
@@ -294,7 +300,7 @@ class DemoIT {
         String id = piped("./corelink run -d -- sleep 600 2>/dev/null");
         String file = piped("ls -t home/.local/state/corelink/jobs/*/*.job | head -n 1");
 
-        assertThat(id).isEqualTo("demo/21");
+        assertThat(id).isEqualTo("demo/22");
         assertThat(Files.readString(clone.resolve(file))).containsPattern("port=[0-9]+");
         startInTerminal(SERVE);
         assertThat(piped("./corelink nodes --names 2>&1")).isEqualTo("real");

@@ -47,6 +47,33 @@ class PrintLogTest {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        +1 | 0   | 4  | a;b
+        +1 | 4   | '' | cd;e
+        1  | 0   | 4  | b
+        9  | 5   | 7  | d
+        1  | 4   | 5  | c
+        1  | 4   | 4  | ''
+        1  | 9   | '' | ''
+        +1 | end | '' | ''
+        1  | 50  | '' | e
+        """)
+    void sectionHasNothingOfItsNeighbors(String lines, String start, String end, String expected) throws Exception {
+        Path log = Files.writeString(directory.resolve("log"), "a\nb\ncd\ne\n");
+
+        assertThat(Shell.run(
+                        "bash",
+                        "-c",
+                        "$0 $1 '' key $2 $3 \"$4\" | cut -f 2 | paste -sd ';'",
+                        SCRIPT,
+                        lines,
+                        log.toString(),
+                        start,
+                        end))
+                .isEqualTo(expected + "\n0");
+    }
+
+    @ParameterizedTest
     @CsvSource({"'\\r', 4", "x, 100000000"})
     void longLineNeedsLittleMemory(String separator, int bytes) throws Exception {
         assertThat(Shell.run(

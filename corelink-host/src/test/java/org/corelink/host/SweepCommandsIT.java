@@ -68,6 +68,47 @@ class SweepCommandsIT extends SharedQueueHost {
     }
 
     @Test
+    void rerunsStayInTheirSweepWithTheirChangesAndTheirOwnOutput() throws Exception {
+        lines("echo 'echo \"$# $*\"; [ $#$1 != 12 ]' >fit.sh; echo earlier sweep >fit-3");
+        List<String> ids = sweep("--param n=1..3 --output fit-{n} SIZE=1 sh -c '[ $1 = 3 ] || . ./fit.sh' sh {n}");
+        String whole = " sweep:" + ids.get(1) + "+";
+        assertThat(node.as(ANNA, "corelink wait" + whole)).endsWith("\n1");
+
+        String fixed = lines(
+                        "corelink rerun --yes failed" + whole + " --env SIZE=2 --env TOKEN=a --args 'b c' 2>errors")
+                .getFirst();
+        assertThat(lines("corelink wait" + whole)).hasSize(3);
+        String again =
+                lines("corelink rerun " + fixed + " --env TOKEN=b --args d").getFirst();
+        assertThat(lines("corelink wait" + whole)).hasSize(4);
+
+        assertThat(lines("corelink logs --all --tail 1 sweep:" + again + "+ | tr -s ' '"))
+                .containsExactly(
+                        ids.get(0) + " n=1 succeeded 1 1",
+                        fixed + " n=2 +SIZE=2 TOKEN=... 'b c' succeeded 2 2 b c",
+                        again + " n=2 +SIZE=2 TOKEN=... 'b c' +TOKEN=... d succeeded 3 2 b c d",
+                        ids.get(2) + " n=3 succeeded");
+        assertThat(node.as(ANNA, "corelink logs --all --tail 1 sweep:" + ids.getFirst()))
+                .contains("failed     1 2\n", "leaves out 2 reruns", "sweep:" + ids.getFirst() + "+");
+        assertThat(node.as("0", "corelink jobs --json" + whole)).contains("\"settings\":\"n=2 +SIZE=2");
+        assertThat(node.as("0", "corelink jobs -q -succeeded" + whole)).contains("write state:succeeded");
+        assertThat(node.as(ANNA, "corelink rerun --yes failed" + whole)).endsWith("\n1");
+    }
+
+    @Test
+    void editTakesASearchOfAnyLength() throws Exception {
+        node.hold(BEN);
+        List<String> ids = sweep("--param n=1..120 echo {n}");
+        String edit = "corelink edit sweep:" + ids.getFirst() + "+ --time 3h";
+
+        assertThat(node.as(ANNA, edit)).contains("Add --yes").endsWith("\n2");
+        assertThat(node.as(BEN, edit + " --yes")).contains("None of your").endsWith("\n2");
+        assertThat(lines(edit + " --yes 2>errors"))
+                .containsExactlyElementsOf(
+                        ids.stream().map(id -> id + " has a time limit of 3 h.").toList());
+    }
+
+    @Test
     void missingLogCostsNoOtherRow() throws Exception {
         List<String> ids = sweep("--param n=1..3 --output part-{n} echo result {n}");
 

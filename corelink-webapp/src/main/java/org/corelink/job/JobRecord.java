@@ -104,7 +104,7 @@ public record JobRecord(
      * @param note what its owner should know, such as why it couldn't start
      * @param logEnd the last lines of a failed job's log, up to its error
      * @param omittedVariables the names of this node's login variables that a job from another node didn't get, separated by spaces
-     * @param settings its values of the parameters that differ in its sweep, such as {@code lr=1e-4 seed=2}
+     * @param settings its values of the parameters that differ in its sweep, such as {@code lr=1e-4 seed=2}. Each rerun adds its changes after a plus sign
      */
     public record JobCommand(
             String line,
@@ -117,6 +117,9 @@ public record JobRecord(
             String settings) {
         public static final int MAX_PATH_LENGTH = 1_000;
         private static final int MAX_LENGTH = 400;
+
+        /** As much as a client sends, because a rerun's changes come last. */
+        private static final int MAX_SETTINGS_LENGTH = 4_000;
 
         /** For a command that no job file has. */
         private static final int MAX_ONLY_COPY_LENGTH = 2_000;
@@ -131,7 +134,7 @@ public record JobRecord(
             file = printable(file, MAX_PATH_LENGTH);
             note = PrintableText.clean(note, MAX_PATH_LENGTH);
             omittedVariables = shorten(omittedVariables, MAX_PATH_LENGTH).intern();
-            settings = shorten(settings, MAX_LENGTH);
+            settings = shorten(settings, MAX_SETTINGS_LENGTH);
         }
 
         public JobCommand(String line, String directory, String log, String file, String note, String logEnd) {

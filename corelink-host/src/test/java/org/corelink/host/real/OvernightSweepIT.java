@@ -199,6 +199,77 @@ class OvernightSweepIT {
         return ws1.run("cat /home/anna/sweep/starts").lines().toList();
     }
 
+    /** Carla's home isn't shared, so ws1 only knows what her commands there have told it. */
+    @Test
+    @Order(5)
+    void sweepStaysOneTrueTableThroughAMoveAPauseAndAChangedRerun() throws IOException {
+        String script = "printf '%s\\n' 'for last; do :; done; until [ -e /tmp/go-fit ]; do sleep 0.2; done'"
+                + " '[ $last != 512 ] || { echo RuntimeError: CUDA out of memory.; exit 1; }' 'echo ran $*' >~/fit.sh";
+        for (RealHost host : List.of(ws1, ws2, ws3)) {
+            host.run("echo carla:" + RealHost.PASSWORD + " | chpasswd");
+            host.runAs("carla", script);
+        }
+        List<String> ids = carlasLines(
+                "corelink run -d -n 4 --node ws1,ws2 --name fit --param batch=256,512 --param 'tag=<b>a</b>,b c,=1+1'"
+                        + " sh fit.sh {tag} {batch}");
+        String whole = " sweep:" + ids.getFirst() + "+";
+        try (Browser browser = new Browser()) {
+            browser.signIn(ws1, "carla");
+            browser.open(ws1, "/jobs?sweep=" + ids.getFirst());
+            browser.awaitText("#sweep", "6 jobs", "2 running · 4 queued");
+
+            assertThat(carlasLines("corelink rerun --yes queued args:256" + whole + " --node ws3"))
+                    .hasSize(1);
+            assertThat(carlasLines("corelink kill --yes queued" + whole)).hasSize(3);
+            browser.awaitText("#sweep", "3 stopped · 3 running");
+            assertThat(carlasLines("corelink rerun --yes cause:cancelled" + whole + " --node ws2"))
+                    .hasSize(3);
+            for (RealHost host : List.of(ws1, ws2, ws3)) {
+                host.run("touch /tmp/go-fit");
+            }
+            browser.awaitText("#sweep", "3 succeeded · 3 failed", "batch=512 failed all 3 times: out of GPU memory");
+            ws1.restartCoreLink();
+            await(() ->
+                    assertThat(carlasLines("corelink jobs -q failed" + whole)).hasSize(3));
+            assertThat(carlasLines("corelink rerun --yes failed" + whole + " --args 16"))
+                    .hasSize(3);
+            carlasLines("corelink wait" + whole);
+
+            browser.awaitText("#sweep", "6 jobs, 7 reruns", "6 succeeded");
+            browser.screenshot("sweep-history");
+            List<String> rows = carlasLines("corelink logs --all --tail 1" + whole + " | tr -s ' '");
+            assertThat(rows)
+                    .map(row -> row.split(" ", 2)[1])
+                    .containsExactly(
+                            "batch=256 tag=<b>a</b> succeeded ran <b>a</b> 256",
+                            "batch=256 tag=b c succeeded ran b c 256",
+                            "batch=256 tag==1+1 succeeded ran =1+1 256",
+                            "batch=512 tag=<b>a</b> +16 succeeded ran <b>a</b> 512 16",
+                            "batch=512 tag=b c +16 succeeded ran b c 512 16",
+                            "batch=512 tag==1+1 +16 succeeded ran =1+1 512 16");
+            assertThat(browser.texts("#rows .job-link"))
+                    .isEqualTo(rows.stream().map(row -> row.split(" ", 2)[0]).toList());
+            assertThat(String.join("|", browser.texts("#rows :is([data-name], mark)")))
+                    .isEqualTo("256|<b>a</b>|256|b c|256|=1+1|512|<b>a</b>|+16|512|b c|+16|512|=1+1|+16");
+            browser.click("#earlier");
+            await(() -> assertThat(browser.texts("#rows tr.replaced")).hasSize(7));
+
+            browser.signIn(ws3, "carla");
+            browser.open(ws3, "/jobs?sweep=" + ids.getLast());
+            browser.awaitText("#sweep-origin a", "ws1");
+        }
+        try (Browser browser = new Browser()) {
+            browser.signIn(ws1, "admin");
+            browser.open(ws1, "/jobs?sweep=" + ids.getFirst());
+            browser.awaitText("#sweep", "6 succeeded");
+            assertThat(browser.source()).doesNotContain("batch", "b c", "+16");
+        }
+    }
+
+    private static List<String> carlasLines(String script) throws IOException {
+        return ws1.runAs("carla", "{ " + script + "; } 2>>notes").lines().toList();
+    }
+
     /** Runs late, because a summary waits two minutes for more jobs. The tests in between use other accounts. */
     @Test
     @Order(Integer.MAX_VALUE - 4)

@@ -216,6 +216,30 @@ class SlurmEngineIT {
     }
 
     @Test
+    void sweepStaysOneTableThroughRerunsBeforeAndAfterItsStart() throws IOException {
+        host.write("/home/anna/fit.sh", "echo got $*; [ $1$2 != 3 ]\n");
+        String holder = occupyAll();
+        List<String> ids = anna("corelink run -d --param n=1..3 sh fit.sh {n} 2>/dev/null")
+                .lines()
+                .toList();
+        String other = anna("corelink run -d --param n=4 sh fit.sh {n} 2>/dev/null");
+        String whole = " sweep:" + ids.getFirst() + "+";
+        String moved = anna("corelink rerun " + ids.get(1) + " " + other + " --args x 2>/dev/null | head -n 1");
+        host.run("scancel " + holder);
+        assertThat(host.tryAs("anna", "corelink wait" + whole).exitCode()).isOne();
+
+        String fixed = anna("corelink rerun --yes failed" + whole + " --args y 2>/dev/null");
+        anna("corelink wait" + whole);
+
+        assertThat(anna("corelink logs --all --tail 1 sweep:" + fixed + "+ | tr -s ' '")
+                        .lines())
+                .containsExactly(
+                        ids.getFirst() + " n=1 succeeded got 1",
+                        moved + " n=2 +x succeeded got 2 x",
+                        fixed + " n=3 +y succeeded got 3 y");
+    }
+
+    @Test
     void aLoopIsOneSweepBeforeAndAfterItsStart() throws IOException {
         String holder = occupyAll();
         String ids = anna("for i in 1 2 3; do corelink run -d -- echo $i; done | xargs");

@@ -48,6 +48,16 @@ public final class JobQuery {
         return new JobQuery(text, null, null, JobWords.LOOSE);
     }
 
+    /** The IDs in the terms {@code sweep:ID+}; none if the search is invalid. */
+    public static List<String> wholeSweeps(String text) {
+        try {
+            return text.contains("+") ? List.copyOf(parse(text).findings.wholeSweeps) : List.of();
+        } catch (IllegalArgumentException e) {
+            // The search itself reports that.
+            return List.of();
+        }
+    }
+
     /** Whether a word that looks like a job's ID is a term, such as {@code sweep:ws2/17} or {@code args:fold/3}. */
     public static boolean isKeyedTerm(String word) {
         return KEY_BEFORE_ID.matcher(word).lookingAt();

@@ -31,6 +31,8 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
             "Jobs have user, node, name, state, cause, sweep, args, type, gpus, util, vram, cpu, ram, runtime and"
                     + " waited";
 
+    private static final String SWEEP_EXAMPLE = "Name a sweep by one of its jobs, as in sweep:ws2/17+";
+
     private static final List<String> STATES = List.of(
             "running", "stalled", "queued", "reserved", "allocated", "finished", "failed", "stopped", "unknown");
 
@@ -91,6 +93,9 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
     static final class Findings {
 
         final Set<String> conversions = new LinkedHashSet<>();
+
+        /** The IDs of the terms {@code sweep:ID+}. */
+        final List<String> wholeSweeps = new ArrayList<>();
 
         /** Why a command that changes jobs must refuse the search. */
         final List<String> doubts = new ArrayList<>();
@@ -355,7 +360,7 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
             // Nodes could have labels with these keys before jobs did.
             case String label when labels != null && labels.contains(label) -> null;
             case "cause" -> JobCauses.matching(value);
-            case "sweep" -> ofSweep(value);
+            case "sweep" -> value.endsWith("+") ? ofWholeSweep(value.substring(0, value.length() - 1)) : ofSweep(value);
             case "args" -> job -> job.user().equals(user) && job.hasArgument(value);
             default -> null;
         };
@@ -366,8 +371,20 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
         String sweep = bareWords.sweeps().apply(value).orElse(value);
         Predicate<SearchedJob> filter = job -> !sweep.isEmpty() && job.sweep().equalsIgnoreCase(sweep);
         if (bareWords.jobs().stream().noneMatch(filter)) {
-            findings.doubts.add("No recent job is in the sweep \"" + value
-                    + "\". Name a sweep by one of its jobs, as in sweep:ws2/17");
+            findings.doubts.add("No recent job is in the sweep \"" + value + "\". "
+                    + (sweep.equals(value)
+                            ? SWEEP_EXAMPLE
+                            : "To include older jobs and reruns, write sweep:" + value + "+"));
+        }
+        return filter;
+    }
+
+    private Predicate<SearchedJob> ofWholeSweep(String value) {
+        findings.wholeSweeps.add(value);
+        List<String> ids = bareWords.meanings(value);
+        Predicate<SearchedJob> filter = job -> ids.stream().anyMatch(job::isInWholeSweep);
+        if (bareWords.jobs().stream().noneMatch(filter)) {
+            findings.doubts.add("No listed job is in the sweep \"" + value + "\". " + SWEEP_EXAMPLE);
         }
         return filter;
     }
@@ -419,7 +436,11 @@ final class JobQueryReader extends QueryGrammar<Predicate<SearchedJob>> {
         if (!isColumn && !isLabel) {
             throw new QueryException(
                     start,
-                    "Can't search jobs by \"" + key + "\". " + KEYS
+                    "Can't search jobs by \"" + key + "\". "
+                            + (condition.matches("[^\\s=:!<>\"]++=[^\\s\"]++")
+                                    ? "For your jobs with that setting, write args:" + condition + ". "
+                                    : "")
+                            + KEYS
                             + (place.matches() ? ". If it's a node, write node:" + key + " gpu=" + place.group(1) : "")
                             + ". To find this text in a name, put it in double quotes");
         }

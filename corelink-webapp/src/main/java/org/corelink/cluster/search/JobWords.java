@@ -42,6 +42,12 @@ public record JobWords(
                 mode);
     }
 
+    /** The short IDs that a word stands for, or else the word itself, which can be a sweep ID or name a job that has expired. */
+    public List<String> meanings(String word) {
+        List<String> meant = ids.apply(word);
+        return meant.isEmpty() ? List.of(word) : meant;
+    }
+
     boolean isStrict() {
         return mode == Mode.STRICT;
     }

@@ -47,6 +47,9 @@ public interface SearchedJob {
     /** Empty for none. */
     String sweep();
 
+    /** Whether it's a job of the sweep that this ID names, or a rerun of one. */
+    boolean isInWholeSweep(String id);
+
     /** Whether its command has this argument, value or {@code option=value}. Only its owner may learn that. */
     boolean hasArgument(String text);
 

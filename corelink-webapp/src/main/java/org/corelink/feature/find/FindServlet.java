@@ -11,11 +11,13 @@ import java.util.Objects;
 import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.People;
+import org.corelink.cluster.search.JobQuery;
 import org.corelink.feature.manual.ManualPages;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
+import org.corelink.job.list.SweepLookup;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.shared.Impure;
@@ -61,10 +63,12 @@ final class FindServlet extends HttpServlet {
     /** The jobs that the Jobs tab finds; none if the text isn't a search for jobs. */
     private List<JobEntry> jobs(String search, String reader, ClusterView view) {
         JobTracker tracker = console.get(JobTracker.class);
-        JobList all = JobList.of(tracker, JobPeriod.DAY, view, Instant.now())
-                .with(SlurmLookup.live(console.get(SlurmListing.class), tracker, view), view);
+        SlurmLookup slurm = SlurmLookup.live(console.get(SlurmListing.class), tracker, view);
+        SweepLookup sweeps = new SweepLookup(tracker, slurm, view);
+        JobList all = JobList.of(tracker, JobPeriod.DAY, view, Instant.now()).with(slurm, view);
         try {
-            return all.search(search, reader, view)
+            return sweeps.extend(all, sweeps.named(JobQuery.wholeSweeps(search)))
+                    .search(search, reader, view)
                     .filter(entry -> entry.status() != null)
                     .entries();
         } catch (IllegalArgumentException e) {

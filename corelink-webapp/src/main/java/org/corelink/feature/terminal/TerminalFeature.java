@@ -102,8 +102,9 @@ public final class TerminalFeature implements Feature {
                         JobSyntax.EDIT,
                         withJobs(
                                 JobSyntax.EDIT,
-                                (jobs, arguments, _) ->
-                                        new EditAction(jobs, arguments, sources.killer()::runProcesses).run())),
+                                (jobs, arguments, terminal) -> new EditAction(
+                                                jobs, arguments, terminal, sources.killer()::runProcesses)
+                                        .run())),
                 searching(
                         JobSyntax.WAIT,
                         (jobs, arguments, terminal) -> new WaitAction(jobs, arguments, sweeps, terminal).run()),
@@ -139,7 +140,9 @@ public final class TerminalFeature implements Feature {
         return (request, arguments) -> {
             JobLookup jobs = jobs(request, arguments);
             boolean isOffered = "".equals(request.submissions());
-            if (isOffered && JobSyntax.needsArguments(syntax, arguments, request.terminal()) && jobs.lacksCommands()) {
+            boolean areNeeded = JobSyntax.needsLogNotes(syntax, arguments, jobs.view())
+                    || (JobSyntax.needsArguments(syntax, arguments, request.terminal()) && jobs.lacksCommands());
+            if (isOffered && areNeeded) {
                 return LocalReply.NEEDS_SUBMISSIONS;
             }
             return handler.run(jobs.withSubmissions(request.submissions()), arguments, request.terminal());

@@ -74,7 +74,7 @@ public record GpuPause(
     /** For its user. */
     public String explain(Function<Instant, String> clock) {
         String jobs = loop == null
-                ? "your jobs of sweep:" + sweep
+                ? "your jobs of sweep:" + host + "/" + firstJob
                 : "the jobs that you submitted together with " + host + "/" + firstJob;
         return "GPU " + gpu + " on " + host + " gets none of " + jobs + " until " + clock.apply(end)
                 + ", because " + FAILURES

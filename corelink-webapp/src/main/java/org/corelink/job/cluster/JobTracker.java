@@ -38,6 +38,7 @@ public final class JobTracker {
     private static final Duration MISSING = Duration.ofDays(1);
 
     private final Replicas replicas = new Replicas();
+    private final NoteStore notes = new NoteStore();
 
     /** By the ID of each part of a running job. */
     private Map<String, ProgressWatch> watches = new HashMap<>();
@@ -70,6 +71,10 @@ public final class JobTracker {
 
     public Replicas replicas() {
         return replicas;
+    }
+
+    public NoteStore notes() {
+        return notes;
     }
 
     /** The job's record will arrive a moment after its ID is printed. */

@@ -40,7 +40,7 @@ public final class SweepName {
                 .toList();
     }
 
-    private static String sharedStart(String one, String other) {
+    public static String sharedStart(String one, String other) {
         int[] points = one.codePoints().toArray();
         int length = Arrays.mismatch(points, other.codePoints().toArray());
         return length < 0 ? one : new String(points, 0, length);

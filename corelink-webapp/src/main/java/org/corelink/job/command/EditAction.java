@@ -6,15 +6,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.JobChange;
 import org.corelink.job.JobRecord;
+import org.corelink.job.list.JobEntry;
+import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobPeriod;
 import org.corelink.job.reservation.ReservationSyntax;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.text.TypedDuration;
 import org.corelink.ui.terminal.ClientSteps;
+import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.CommandArguments;
 import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.CommandSyntax;
@@ -22,16 +28,21 @@ import org.corelink.ui.terminal.LocalReply;
 
 /** One call of {@code corelink edit}. If a named job of this node can't be changed, nothing happens. */
 @Impure
-public record EditAction(JobLookup jobs, CommandArguments arguments, Supplier<Map<Long, RunningProcess>> processes) {
-    public LocalReply run() throws CommandException {
+public record EditAction(
+        JobLookup jobs,
+        CommandArguments arguments,
+        ClientTerminal terminal,
+        Supplier<Map<Long, RunningProcess>> processes) {
+    public LocalReply run() throws CommandException, InterruptedException {
         JobChange change = change();
-        if (!JobLookup.areIds(arguments.words())) {
-            throw CommandException.usage(
-                    "Name the jobs by their IDs, such as 17 or ws2/17. For the matches of a search, write"
-                            + " $(corelink jobs -q SEARCH) in their place.");
+        if (String.join("", arguments.words()).isBlank()) {
+            throw CommandException.usage("Name the jobs to change, such as 17, ws2/17 or queued sweep:ws2/17+.");
         }
         if (!jobs.isClientCurrent()) {
             throw JobLookup.outdatedClient();
+        }
+        if (!JobLookup.areIds(arguments.words())) {
+            return new EditAction(jobs.afterArrivals(), arguments, terminal, processes).search(change);
         }
         List<JobId> ids = arguments.has(CommandSyntax.FORWARDED)
                 ? jobs.forwarded(arguments.words())
@@ -55,6 +66,35 @@ public record EditAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
         }
         jobs.forward(elsewhere, JobSyntax.EDIT, some -> passOn(some, change), steps);
         return steps.reply();
+    }
+
+    /** Only a queued job can go first. */
+    private LocalReply search(JobChange change) throws CommandException {
+        Predicate<JobEntry> isChangeable = entry -> entry.isOf(jobs.caller().user())
+                && entry.status() != null
+                && entry.status().job().wasQueued()
+                && !JobLookup.ids(entry).isEmpty()
+                && (change.first() == 0
+                        ? entry.group() != JobEntry.State.FINISHED
+                        : entry.group() == JobEntry.State.QUEUED);
+        JobSearch search = new JobSearch(jobs, arguments.words(), JobPeriod.HOUR);
+        JobList found = jobs.unfinished(jobs.search(search.all(), arguments.words(), Mode.STRICT))
+                .filter(isChangeable);
+        List<String> notes =
+                search.describeRest(found, Mode.STRICT, isChangeable).stream().toList();
+        if (found.entries().isEmpty()) {
+            String states = change.first() == 0 ? "queued or running" : "queued";
+            throw CommandException.usage("None of your " + states + " jobs matches this search."
+                            + jobs.adviceOnNames(arguments.words()))
+                    .followedBy(notes);
+        }
+        ClientSteps steps = new ClientSteps();
+        notes.forEach(steps::warn);
+        JobSyntax.confirm("Change", "", found, () -> jobs.arguments(search.all()), arguments, terminal, steps);
+        List<JobId> ids = search.inOrder(found).stream()
+                .map(entry -> JobLookup.ids(entry).getFirst())
+                .toList();
+        return steps.next(passOn(ids, change)).reply();
     }
 
     private JobChange change() throws CommandException {

@@ -47,9 +47,9 @@ final class JobDetail {
                         : ": " + result));
     }
 
-    /** {@code command} is empty if the reader may not see it. */
+    /** {@code command} is empty if the reader may not see it. {@code sweep} is the search for its sweep, or empty. */
     static List<String> lines(
-            JobEntry entry, Optional<JobCommand> command, boolean showsSweep, ClientTerminal terminal, Instant now) {
+            JobEntry entry, Optional<JobCommand> command, String sweep, ClientTerminal terminal, Instant now) {
         TerminalTime time = new TerminalTime(now, terminal.zone());
         JobStatus status = Objects.requireNonNull(entry.status());
         Job job = status.job();
@@ -103,7 +103,7 @@ final class JobDetail {
                         .collect(Collectors.joining(", ")));
         JobLabels.Stored stored = job.stored();
         if (stored != null) {
-            detail.add("Sweep", showsSweep && !stored.sweep().isEmpty() ? "sweep:" + stored.sweep() : "");
+            detail.add("Sweep", sweep);
             detail.add("Rerun of", stored.rerunOf());
             detail.add("Rerun as", stored.rerunAs());
         }

@@ -23,16 +23,20 @@ import org.corelink.cluster.search.JobCauses;
 import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords;
 import org.corelink.cluster.search.JobWords.Mode;
+import org.corelink.cluster.search.SearchedJob;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.SweepIndex;
 import org.corelink.job.list.JobArguments;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
+import org.corelink.job.list.JobSettings;
+import org.corelink.job.list.SweepLookup;
 import org.corelink.job.reservation.NodeNames;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmLookup;
@@ -85,8 +89,22 @@ public record JobLookup(
     /** Whether the caller has a job whose arguments only the client can know. */
     public boolean lacksCommands() {
         return slurm.isEngine()
-                || !tracker.records(Instant.MIN, part -> Submissions.canComplete(part.record(), caller.user()))
+                || !tracker.records(
+                                Instant.MIN,
+                                part -> Submissions.canComplete(part.record(), caller.user()) || isCut(part.record()))
                         .isEmpty();
+    }
+
+    private boolean isCut(JobRecord job) {
+        return job.command() != null && job.command().isCut() && isCallers(job);
+    }
+
+    LogNotes logs() {
+        return Objects.requireNonNullElse(submissions, Submissions.NONE).logs();
+    }
+
+    SweepLookup sweeps() {
+        return new SweepLookup(tracker, slurm, view);
     }
 
     boolean isClientCurrent() {
@@ -100,7 +118,7 @@ public record JobLookup(
                         + " run.");
     }
 
-    private JobList completed(JobList list) {
+    JobList completed(JobList list) {
         return submissions == null ? list : submissions.complete(list);
     }
 
@@ -111,6 +129,7 @@ public record JobLookup(
                 .map(status -> status.job().parts().getFirst())
                 .filter(part -> Submissions.canComplete(part.record(), caller.user())
                         && part.record().command() == null
+                        && tracker.notes().find(part).isEmpty()
                         && !part.isSimulated())
                 .map(JobPart::host)
                 .distinct()
@@ -532,14 +551,17 @@ public record JobLookup(
     /** The entries that match a search. A word that is the ID of a job means only that job. */
     JobList filter(JobList list, String search, Mode mode) throws CommandException {
         try {
-            return list.search(
-                    search, caller.person(), view, jobs -> new JobWords(this::shortIds, this::sweepOf, jobs, mode));
+            return list.search(search, caller.person(), view, jobs -> words(jobs, mode));
         } catch (IllegalArgumentException e) {
             throw CommandException.usage(
                     mode == Mode.STRICT
                             ? withKeyedTerm(String.valueOf(e.getMessage()), search)
                             : String.valueOf(e.getMessage()));
         }
+    }
+
+    JobWords words(List<? extends SearchedJob> searched, Mode mode) {
+        return new JobWords(this::shortIds, this::sweepOf, searched, mode);
     }
 
     /** Adds how {@code kill} and {@code rerun} select a result, if the search seems to mean one. */
@@ -563,9 +585,18 @@ public record JobLookup(
         }
     }
 
-    /** See {@link JobArguments}. */
+    /** The texts of {@link JobSettings}. */
     Map<String, String> arguments(JobList all) {
-        return JobArguments.of(completed(all).entries(), this::isCallers);
+        return settings(all, sweeps().index()).texts(all.entries());
+    }
+
+    JobSettings settings(JobList all, SweepIndex sweeps) {
+        Submissions sent = Objects.requireNonNullElse(submissions, Submissions.NONE);
+        return new JobSettings(
+                all.entries(),
+                sweeps,
+                part -> sent.note(part).or(() -> tracker.notes().find(part)),
+                this::isCallers);
     }
 
     private List<String> shortIds(String word) {

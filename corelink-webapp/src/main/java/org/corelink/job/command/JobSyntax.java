@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.NodeView;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.UnlistedNode;
 import org.corelink.job.reservation.ReservationSyntax;
@@ -23,6 +25,7 @@ import org.corelink.ui.terminal.CommandSyntax.Option;
 /** The commands that act on jobs. */
 public final class JobSyntax {
     private static final Pattern ARGUMENTS_TERM = Pattern.compile("(?i)\\bargs!?[:=]");
+    private static final Pattern SWEEP_TERM = Pattern.compile("(?i)\\bsweep[:=]");
 
     public static final Option FOLLOW =
             new Option(List.of("-f", "--follow"), CommandSyntax.Arity.NONE, "", "Keep printing until the job ends.");
@@ -74,7 +77,7 @@ public final class JobSyntax {
             List.of(
                     "corelink logs 17",
                     "corelink logs -f --tail 20 ws2/17",
-                    "corelink logs --all --tail 1 sweep:ws2/17"));
+                    "corelink logs --all --tail 1 sweep:ws2/17+"));
 
     public static final CommandSyntax WAIT = new CommandSyntax(
             "wait",
@@ -132,7 +135,7 @@ public final class JobSyntax {
             List.of(
                     "corelink rerun 17",
                     "corelink rerun failed",
-                    "corelink rerun cause:oom --args --batch 16",
+                    "corelink rerun cause:oom sweep:ws2/17+ --args --batch 16",
                     "corelink rerun queued --node any"));
 
     public static final CommandSyntax EDIT = new CommandSyntax(
@@ -140,9 +143,12 @@ public final class JobSyntax {
             "Put your queued jobs first, or change a time limit",
             "A time limit counts from the job's start, and can also be changed while it runs. Other nodes are reached"
                     + " over SSH. To change anything else, use corelink rerun.",
-            new Operands("ID", true, "Your jobs, such as 17 and ws2/17."),
-            List.of(ReservationSyntax.FIRST, ReservationSyntax.TIME, JSON, FORWARDED),
-            List.of("corelink edit 17 --first", "corelink edit ws2/17 --time 12h"));
+            new Operands(
+                    "ID|SEARCH",
+                    true,
+                    "Your jobs, such as 17 and ws2/17, or a search. A search lists its matches and asks first."),
+            List.of(ReservationSyntax.FIRST, ReservationSyntax.TIME, YES, JSON, FORWARDED),
+            List.of("corelink edit 17 --first", "corelink edit sweep:ws2/17+ --time 12h"));
 
     private JobSyntax() {}
 
@@ -186,12 +192,30 @@ public final class JobSyntax {
         boolean areIds = JobLookup.areIds(given.words());
         boolean isOneJob = areIds && JobLookup.split(given.words()).size() == 1;
         if (command.equals(LOGS)) {
-            return given.has(ALL_LOGS) || (areIds && !isOneJob) || searchesArguments(given);
+            return searchesArguments(given);
+        }
+        if (command.equals(TerminalSyntax.JOBS) && given.has(JSON)) {
+            return searchesArguments(given)
+                    || (areIds && !isOneJob)
+                    || SWEEP_TERM.matcher(TerminalSyntax.search(given)).find();
         }
         boolean printsTable =
                 command.equals(TerminalSyntax.JOBS) ? !isOneJob : !areIds && !given.has(YES) && !command.equals(WAIT);
         boolean hasColumn = terminal.columns().isPresent() || given.has(TerminalSyntax.LONG);
         return searchesArguments(given) || (printsTable && hasColumn && !given.has(JSON));
+    }
+
+    /** Whether a call needs the {@link LogNotes}: for a table, or because a job's node may be offline. */
+    public static boolean needsLogNotes(CommandSyntax command, CommandArguments given, ClusterView view) {
+        if (!command.equals(LOGS) || given.has(UNTIL_OVER)) {
+            return false;
+        }
+        boolean hasSeveralIds = JobLookup.areIds(given.words())
+                && JobLookup.split(given.words()).size() > 1;
+        return given.has(ALL_LOGS)
+                || given.has(TAGGED)
+                || hasSeveralIds
+                || !view.nodes().stream().allMatch(NodeView::isAlive);
     }
 
     /** The flags to pass on to another call, followed by the jobs. */

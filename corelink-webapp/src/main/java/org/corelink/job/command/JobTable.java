@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.cluster.Cell;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.search.JobQuery;
@@ -19,7 +20,9 @@ import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobEntry.State;
 import org.corelink.job.list.JobList;
+import org.corelink.job.list.JobSettings;
 import org.corelink.job.list.UnlistedNode;
+import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.table.StyledLine;
 import org.corelink.ui.table.StyledLine.Style;
 import org.corelink.ui.table.TextTable;
@@ -50,23 +53,23 @@ public final class JobTable {
     private final JobList list;
     private final ClientTerminal terminal;
     private final boolean alwaysHasIds;
-    private final Map<String, String> arguments;
+    private final SweepFolds folds;
 
-    private JobTable(JobList list, Map<String, String> arguments, ClientTerminal terminal, boolean alwaysHasIds) {
-        this.arguments = arguments;
+    private JobTable(JobList list, SweepFolds folds, ClientTerminal terminal, boolean alwaysHasIds) {
+        this.folds = folds;
         this.alwaysHasIds = alwaysHasIds;
         this.list = list;
         this.terminal = terminal;
     }
 
-    /** The lines to print for the result of a search, which may be empty. See {@link JobArguments} for {@code arguments}. */
+    /** The lines to print for the result of a search, which may be empty. See {@link JobSettings} for {@code arguments}. */
     public static List<String> lines(
             JobList list, String search, Map<String, String> arguments, ClientTerminal terminal) {
         return lines(
                 list,
                 search,
                 counts(list, "in the last " + list.period().text(), terminal),
-                arguments,
+                new SweepFolds(arguments),
                 terminal,
                 false);
     }
@@ -76,10 +79,10 @@ public final class JobTable {
             JobList list,
             String search,
             List<String> counts,
-            Map<String, String> arguments,
+            SweepFolds folds,
             ClientTerminal terminal,
             boolean alwaysHasIds) {
-        JobTable table = new JobTable(list, arguments, terminal, alwaysHasIds);
+        JobTable table = new JobTable(list, folds, terminal, alwaysHasIds);
         List<String> lines = new ArrayList<>();
         List<String> sentences = new ArrayList<>();
         if (list.entries().isEmpty()) {
@@ -89,6 +92,11 @@ public final class JobTable {
             lines.add("");
             sentences.add(String.join(" · ", counts));
         }
+        list.entries().stream()
+                .flatMap(entry -> folds.find(entry).stream())
+                .findFirst()
+                .ifPresent(
+                        fold -> sentences.add("To list a sweep's jobs: corelink jobs " + ShellWord.of(fold.search())));
         sentences.addAll(notes(list));
         sentences.addAll(JobQuery.parse(search).conversions());
         sentences.forEach(
@@ -133,8 +141,7 @@ public final class JobTable {
                         "NAME",
                         isPipe ? MIN_TEXT : 3 * MIN_TEXT,
                         entry -> entry.name().isEmpty() ? "-" : entry.name()),
-                JobColumn.text(
-                        "ARGUMENTS", 3 * MIN_TEXT, entry -> isPipe ? "" : arguments.getOrDefault(entry.id(), "")),
+                JobColumn.text("ARGUMENTS", 3 * MIN_TEXT, entry -> isPipe ? "" : folds.arguments(entry)),
                 JobColumn.text("CAUSE", MIN_RESULT, entry -> isPipe ? "" : cause(entry)),
                 JobColumn.text("NODES", MIN_TEXT, JobEntry::placeText),
                 JobColumn.number("GPUS", entry -> Objects.toString(entry.gpus(), Cell.UNKNOWN.text())),
@@ -169,8 +176,8 @@ public final class JobTable {
     private String detail(JobEntry entry, TerminalTime time) {
         if (terminal.columns().isEmpty()) {
             return (entry.describe(time::format)
-                            + (alwaysHasIds && arguments.containsKey(entry.id())
-                                    ? " Arguments: " + arguments.get(entry.id())
+                            + (alwaysHasIds && !folds.arguments(entry).isEmpty()
+                                    ? " Arguments: " + folds.arguments(entry)
                                     : ""))
                     .strip();
         }
@@ -187,6 +194,15 @@ public final class JobTable {
                 : "";
     }
 
+    /** A narrow column cuts off what a rerun has changed, which comes last. */
+    private String describeChanges(JobEntry entry) {
+        boolean isRerun = Stream.ofNullable(entry.status())
+                .flatMap(status -> Stream.ofNullable(status.job().stored()))
+                .anyMatch(stored -> !stored.rerunOf().isEmpty());
+        String changes = JobSettings.findChanges(folds.arguments(entry));
+        return isRerun && terminal.columns().isPresent() && !changes.isEmpty() ? "Rerun with: " + changes : "";
+    }
+
     private List<String> rows() {
         // Scripts read piped output by its columns, which had no ID.
         int width = terminal.columns().orElse(0);
@@ -198,17 +214,39 @@ public final class JobTable {
         TerminalTime time = new TerminalTime(list.time(), terminal.zone());
         List<JobColumn> columns = columns(time).stream()
                 .skip(first)
-                .filter(column -> list.entries().stream().map(column.cell).anyMatch(cell -> !cell.isEmpty()))
+                .filter(column -> list.entries().stream()
+                        .anyMatch(entry -> !cell(column, entry).isEmpty()))
                 .toList();
         List<Entry> rows = list.entries().stream()
                 .map(entry -> new Entry(
-                        columns.stream().map(column -> column.cell.apply(entry)).toList(),
-                        List.of(Style.PLAIN, style(entry)).subList(first, 2),
-                        detail(entry, time),
+                        columns.stream().map(column -> cell(column, entry)).toList(),
+                        List.of(
+                                        Style.PLAIN,
+                                        folds.find(entry).map(JobTable::style).orElse(style(entry)))
+                                .subList(first, 2),
+                        folds.find(entry)
+                                .map(SweepFolds.Fold::detail)
+                                .orElseGet(() -> (describeChanges(entry) + " " + detail(entry, time)).strip()),
                         List.of()))
                 .toList();
         return TextTable.of(terminal)
                 .lines(columns.stream().map(JobColumn::field).toList(), rows);
+    }
+
+    private String cell(JobColumn column, JobEntry entry) {
+        return folds.find(entry)
+                .map(fold -> fold.cells().getOrDefault(column.field.title(), ""))
+                .orElseGet(() -> column.cell.apply(entry));
+    }
+
+    private static Style style(SweepFolds.Fold sweep) {
+        return switch (sweep.state()) {
+            case "running" -> Style.GOOD;
+            case "stalled" -> Style.WARNING;
+            case "failed" -> Style.BAD;
+            case "queued" -> Style.PLAIN;
+            default -> Style.FAINT;
+        };
     }
 
     private static Style style(JobEntry entry) {
@@ -223,8 +261,19 @@ public final class JobTable {
         };
     }
 
-    /** {@code span} says when the finished jobs ended. */
+    /** {@code span} says when the finished jobs ended. Scripts have always read unknown jobs as running or queued. */
     static List<String> counts(JobList list, String span, ClientTerminal terminal) {
+        JobList known = list.filter(
+                entry -> entry.state() != State.UNKNOWN || terminal.columns().isEmpty());
+        int unknown = list.entries().size() - known.entries().size();
+        List<String> counts = new ArrayList<>(countKnown(known, span, terminal));
+        if (unknown > 0) {
+            counts.addFirst(Quantity.count(unknown) + " " + State.UNKNOWN.key());
+        }
+        return counts;
+    }
+
+    private static List<String> countKnown(JobList list, String span, ClientTerminal terminal) {
         return JobList.groups().stream()
                 .filter(group -> list.count(group) > 0)
                 .map(group -> (group == State.FINISHED && terminal.columns().isPresent()

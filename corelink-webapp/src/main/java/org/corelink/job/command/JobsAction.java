@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,6 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords.Mode;
-import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
@@ -28,11 +28,14 @@ import org.corelink.job.WaitReason;
 import org.corelink.job.cluster.GpuPause;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.SweepIndex;
+import org.corelink.job.cluster.WholeSweep;
 import org.corelink.job.command.JobsOptions.Form;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
 import org.corelink.job.list.JobPeriod;
+import org.corelink.job.page.SweepRow;
 import org.corelink.job.reservation.NodeNames;
 import org.corelink.job.run.StrandedJobs;
 import org.corelink.shared.Impure;
@@ -47,6 +50,7 @@ import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.CommandSyntax;
 import org.corelink.ui.terminal.LocalReply;
 import org.corelink.ui.terminal.TerminalTime;
+import org.jspecify.annotations.Nullable;
 
 /** One call of {@code corelink jobs}. */
 @Impure
@@ -68,7 +72,8 @@ public record JobsAction(
         if (options.form() == Form.TERMINAL && search.isEmpty() && options.isUsualPeriod()) {
             return shortList();
         }
-        JobList all = ids.isEmpty() ? jobs.list(options.period()) : jobs.listWith(ids);
+        JobSearch searched = ids.isEmpty() ? new JobSearch(jobs, List.of(search), options.period()) : null;
+        JobList all = searched == null ? jobs.listWith(ids) : searched.all();
         JobList found = ids.isEmpty()
                 ? options.limit(jobs.filter(all, search, options.searchMode()))
                 : all.filter(entry -> JobLookup.ids(entry).stream().anyMatch(ids::contains));
@@ -77,7 +82,7 @@ public record JobsAction(
             notes.add(jobs.self().name() + " has no job " + search + ". IDs on other nodes look like ws2/17.");
         } else if (options.form() != Form.JSON) {
             notes.add(JobTable.hints(found));
-            notes.addAll(options.omissions(found, ids.isEmpty() ? countOlder(found, search, options) : 0));
+            notes.add(describeOmissions(found, searched, search, options));
             notes.add(advice(found));
             notes.add(cutShort(all, search, options, "time-limit", "their time limit"));
             notes.add(cutShort(all, search, options, "preempted", "preemption"));
@@ -86,8 +91,11 @@ public record JobsAction(
                             ? jobs.adviceOnNames(List.of(search)).strip()
                             : "");
         }
-        if (found.entries().isEmpty() && options.searchMode() == Mode.SCRIPT && options.form() != Form.JSON) {
-            JobLookup.adviceOnResults(search).ifPresent(notes::add);
+        if (searched != null && options.form() != Form.JSON) {
+            adviseOnResults(found, all, search, options).ifPresent(notes::add);
+        }
+        if (searched != null && searched.isOfWholeSweep() && options.form() == Form.TERMINAL) {
+            found = new JobList(found.time(), searched.inOrder(found), found.unlisted(), found.period());
         }
         if (JobSyntax.searchesArguments(arguments)) {
             jobs.noteOnMissingArguments(all.entries()).ifPresent(notes::add);
@@ -99,19 +107,50 @@ public record JobsAction(
         return new LocalReply(0, text(found, all, search, !ids.isEmpty(), options), String.join("\n", notes));
     }
 
+    /** A script's search takes {@code succeeded} for a name, so {@code -succeeded} leaves out nothing. */
+    private Optional<String> adviseOnResults(JobList found, JobList all, String search, JobsOptions options)
+            throws CommandException {
+        Optional<String> advice = JobLookup.adviceOnResults(search.replace("-succeeded", "succeeded"))
+                .filter(_ -> options.searchMode() == Mode.SCRIPT);
+        if (advice.isEmpty() || found.entries().isEmpty()) {
+            return advice;
+        }
+        int inTerminal = options.limit(jobs.filter(all, search, Mode.INTERACTIVE))
+                .entries()
+                .size();
+        return advice.filter(_ -> inTerminal < found.entries().size());
+    }
+
+    /** {@code searched} is null for a list of IDs. */
+    private String describeOmissions(JobList found, @Nullable JobSearch searched, String search, JobsOptions options)
+            throws CommandException {
+        if (searched == null) {
+            return String.join("\n", options.omissions(found, 0));
+        }
+        boolean hasPeriod = !searched.isOfWholeSweep();
+        String inForm = String.join("\n", options.omissions(found, hasPeriod ? countOlder(found, search, options) : 0));
+        Optional<String> rest = options.isUsualPeriod()
+                ? searched.describeRestOrOlder(found, options.searchMode(), _ -> true)
+                : searched.describeRest(
+                        jobs.filter(searched.all(), search, options.searchMode()), options.searchMode(), _ -> true);
+        return Stream.of(Stream.of(inForm), searched.describeGaps().stream(), rest.stream())
+                .flatMap(notes -> notes)
+                .collect(Collectors.joining(" "))
+                .strip();
+    }
+
     /** Such jobs are stopped, but somebody who looks for failures wants to know of them. */
     private String cutShort(JobList all, String search, JobsOptions options, String cause, String text)
             throws CommandException {
         String other = JobQuery.replaceFailed(search, cause);
         Set<JobEntry> listed = Collections.newSetFromMap(new IdentityHashMap<>());
-        JobList stopped =
-                options.limit(all).filter(entry -> !other.equals(search) && entry.state() == JobEntry.State.STOPPED);
-        if (stopped.entries().isEmpty()) {
+        if (other.equals(search)
+                || all.entries().stream().noneMatch(entry -> entry.state() == JobEntry.State.STOPPED)) {
             return "";
         }
-        listed.addAll(jobs.filter(stopped, search, options.searchMode()).entries());
-        long count = jobs.filter(stopped, other, options.searchMode()).entries().stream()
-                .filter(entry -> !listed.contains(entry))
+        listed.addAll(jobs.filter(all, search, options.searchMode()).entries());
+        long count = options.limit(jobs.filter(all, other, options.searchMode())).entries().stream()
+                .filter(entry -> entry.state() == JobEntry.State.STOPPED && !listed.contains(entry))
                 .count();
         return count == 0
                 ? ""
@@ -202,19 +241,38 @@ public record JobsAction(
     }
 
     private String text(JobList list, JobList all, String search, boolean showsCommands, JobsOptions options) {
-        return options.form() == Form.JSON
-                ? new String(
-                        JobListJson.write(
-                                list, jobs.view(), entry -> jobs.command(entry).filter(_ -> showsCommands)),
-                        StandardCharsets.UTF_8)
-                : String.join(
-                        "\n",
-                        options.lines(
-                                list,
-                                search,
-                                options.form() == Form.TERMINAL || options.form() == Form.LONG
-                                        ? jobs.arguments(all)
-                                        : Map.of()));
+        if (options.form() == Form.JSON) {
+            Map<String, String> settings = showsCommands ? recordedSettings(list) : jobs.arguments(all);
+            return new String(
+                    JobListJson.write(
+                            list, jobs.view(), entry -> jobs.command(entry).filter(_ -> showsCommands), settings),
+                    StandardCharsets.UTF_8);
+        }
+        if (options.form() == Form.TERMINAL) {
+            JobList sorted = list.withActiveFirst();
+            SweepFolds folds = new SweepFolds(jobs, sorted, all, SweepRow.isUnfiltered(search, list), terminal);
+            return String.join("\n", options.lines(sorted, search, folds));
+        }
+        return String.join(
+                "\n", options.lines(list, search, options.form() == Form.LONG ? jobs.arguments(all) : Map.of()));
+    }
+
+    /** The sweeps of these jobs, as far as the records have them. Asking Slurm would take longer than all the rest. */
+    private SweepIndex recordedSweeps(JobList list) {
+        Set<String> users = list.entries().stream().map(JobEntry::user).collect(Collectors.toSet());
+        return new SweepIndex(Stream.concat(
+                jobs
+                        .tracker()
+                        .records(
+                                Instant.MIN,
+                                part -> users.contains(part.record().labels().user()))
+                        .stream(),
+                list.entries().stream().flatMap(entry -> entry.firstPart().stream())));
+    }
+
+    /** For jobs that are named by their IDs, and come with their commands. So these need no arguments that differ. */
+    private Map<String, String> recordedSettings(JobList list) {
+        return jobs.settings(list.filter(_ -> false), recordedSweeps(list)).texts(list.entries());
     }
 
     /** Only the job's node knows its command and log. A script gets this node's copy, which needs no SSH. */
@@ -227,8 +285,11 @@ public record JobsAction(
                 .map(entry -> isDetailed
                         ? JobDetail.lines(
                                 entry,
-                                jobs.command(entry).map(command -> withOutput(command, id)),
-                                terminal.columns().isEmpty() || hasSiblings(entry),
+                                jobs.command(entry)
+                                        .map(command -> withOutput(command, id))
+                                        .map(command -> command.withSettings(
+                                                recordedSettings(list).getOrDefault(entry.id(), ""))),
+                                describeSweep(entry, list),
                                 terminal,
                                 jobs.now())
                         : text(list, list, "", true, options).lines().toList())
@@ -279,15 +340,17 @@ public record JobsAction(
                 .reply();
     }
 
-    /** Whether its sweep has other jobs. */
-    private boolean hasSiblings(JobEntry entry) {
-        JobLabels.Stored stored = Objects.requireNonNull(entry.status()).job().stored();
-        if (stored == null) {
-            return false;
+    /** The search for its sweep; empty for a job alone. Scripts have always read the ID of the sweep without reruns. */
+    private String describeSweep(JobEntry entry, JobList list) {
+        if (terminal.columns().isEmpty()) {
+            String sweep = Objects.requireNonNull(entry.status()).job().sweep();
+            return sweep.isEmpty() ? "" : "sweep:" + sweep;
         }
-        List<JobPart> sweep = jobs.tracker()
-                .records(Instant.EPOCH, part -> part.record().labels().sweep().equals(stored.sweep()));
-        return sweep.size() > 1;
+        return recordedSweeps(list)
+                .sweepOf(entry.id())
+                .filter(sweep -> sweep.attempts().size() > 1)
+                .map(WholeSweep::search)
+                .orElse("");
     }
 
     /** A record only has the beginning of a long command, so the client reads it from the job file. */
@@ -328,7 +391,7 @@ public record JobsAction(
                 .orElse(command);
     }
 
-    /** Active jobs, and the caller's results of a day with the failures first. */
+    /** Active jobs, and the caller's results of a day with the failures first. A sweep counts as one. */
     private LocalReply shortList() {
         String user = jobs.caller().person();
         List<JobPart> results = jobs.tracker()
@@ -339,11 +402,19 @@ public record JobsAction(
         Map<Boolean, List<JobPart>> failed = results.stream()
                 .collect(Collectors.partitioningBy(part -> result(part).state() == JobState.FAILED));
         Set<JobRecord> shown = Collections.newSetFromMap(new IdentityHashMap<>());
+        SweepIndex sweeps = jobs.sweeps().index();
+        boolean hasMore = false;
         for (List<JobPart> some : failed.values()) {
-            some.stream()
+            Set<WholeSweep> seen = new HashSet<>();
+            List<JobPart> newest = some.stream()
                     .sorted(Comparator.comparing(part -> result(part).time(), Comparator.reverseOrder()))
-                    .limit(SHORT_ROWS)
-                    .forEach(part -> shown.add(part.record()));
+                    .filter(part -> sweeps.sweepOf(part.id())
+                            .filter(WholeSweep::isFolded)
+                            .map(seen::add)
+                            .orElse(true))
+                    .toList();
+            newest.stream().limit(SHORT_ROWS).forEach(part -> shown.add(part.record()));
+            hasMore |= newest.size() > SHORT_ROWS;
         }
         List<JobStatus> listed =
                 jobs.tracker().all(JobPeriod.DAY.length(), part -> shown.contains(part.record())).stream()
@@ -356,10 +427,13 @@ public record JobsAction(
                         || entry.group() != JobEntry.State.FINISHED
                         || !entry.status().job().parts().getFirst().isOnlyInSlurm()
                         || entry.isOf(user))
-                .search("", user, jobs.view());
+                .search("", user, jobs.view())
+                .withActiveFirst();
+        SweepFolds folds = new SweepFolds(jobs, list, list, true, terminal);
+        JobList folded = folds.fold(list);
         Map<String, Integer> queued = new HashMap<>();
         Map<JobEntry.State, Integer> unrecorded = new EnumMap<>(JobEntry.State.class);
-        JobList rows = list.filter(entry -> entry.group() != JobEntry.State.FINISHED
+        JobList rows = folded.filter(entry -> entry.group() != JobEntry.State.FINISHED
                         || JobLookup.ids(entry).stream().noneMatch(JobId::isInSlurm)
                         || unrecorded.merge(entry.state(), 1, Integer::sum) <= SHORT_ROWS)
                 .filter(entry -> entry.queue() == null || queued.merge(entry.user(), 1, Integer::sum) <= SHORT_ROWS);
@@ -369,8 +443,8 @@ public record JobsAction(
             counts.add(Quantity.count(results.size()) + " of yours ended in the last 24 hours, "
                     + Quantity.count(Objects.requireNonNull(failed.get(true)).size()) + " failed");
         }
-        List<String> lines = new ArrayList<>(JobTable.lines(rows, "", counts, jobs.arguments(list), terminal, false));
-        if (rows.entries().size() < list.entries().size() || shown.size() < results.size()) {
+        List<String> lines = new ArrayList<>(JobTable.lines(rows, "", counts, folds, terminal, false));
+        if (hasMore || rows.entries().size() < folded.entries().size()) {
             lines.addAll(TextTable.wrap(
                     "For the rest, add a search such as mine, queued or failed, or --all.",
                     terminal.columns().orElseThrow()));

@@ -93,6 +93,10 @@ public record JobsOptions(
 
     /** Standard output, for any form but JSON. */
     public List<String> lines(JobList list, String search, Map<String, String> arguments) {
+        return lines(list, search, new SweepFolds(arguments));
+    }
+
+    List<String> lines(JobList list, String search, SweepFolds folds) {
         if (form == Form.IDS) {
             return list.entries().stream()
                     .map(entry -> StyledLine.printable(entry.facts().shortId()))
@@ -103,7 +107,7 @@ public record JobsOptions(
                 ? "in the last " + list.period().text()
                 : "since " + new TerminalTime(list.time(), terminal.zone()).format(since);
         return JobTable.lines(
-                list, search, JobTable.counts(list, span, terminal), arguments, terminal, form == Form.LONG);
+                folds.fold(list), search, JobTable.counts(list, span, terminal), folds, terminal, form == Form.LONG);
     }
 
     /** What standard output leaves out, as lines for standard error. {@code older} is the number of earlier matches that a terminal would get. */

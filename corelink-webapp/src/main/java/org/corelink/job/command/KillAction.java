@@ -56,23 +56,29 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
     }
 
     private LocalReply search(List<String> words) throws CommandException, InterruptedException {
-        JobList all = jobs.list(JobPeriod.HOUR);
+        JobSearch search = new JobSearch(jobs, words, JobPeriod.HOUR);
+        JobList all = search.all();
         JobList matches = jobs.unfinished(jobs.search(all, words, Mode.STRICT));
         JobList found = matches.filter(entry -> !JobLookup.ids(entry).isEmpty()
                 && (jobs.caller().isAdmin() || entry.isOf(jobs.caller().person())));
         int count = found.entries().size();
+        List<String> notes =
+                search.describeRest(matches, Mode.STRICT, entry -> entry.group() != JobEntry.State.FINISHED).stream()
+                        .toList();
         if (count == 0) {
             throw new CommandException(
-                    CommandException.FAILED,
-                    matches.entries().isEmpty()
-                            ? "No queued or running job matches this search." + jobs.adviceOnNames(words)
-                            : "The matching jobs belong to other users, or run on nodes of an earlier release. Nothing"
-                                    + " was killed.");
+                            CommandException.FAILED,
+                            matches.entries().isEmpty()
+                                    ? "No queued or running job matches this search." + jobs.adviceOnNames(words)
+                                    : "The matching jobs belong to other users, or run on nodes of an earlier release."
+                                            + " Nothing was killed.")
+                    .followedBy(notes);
         }
         List<JobId> ids = found.entries().stream()
                 .map(entry -> JobLookup.ids(entry).getFirst())
                 .toList();
         ClientSteps steps = new ClientSteps();
+        notes.forEach(steps::warn);
         if (count < matches.entries().size()) {
             steps.warn("Skipping the matching jobs of other users, and those on nodes of an earlier release: "
                     + (matches.entries().size() - count));

@@ -1,14 +1,15 @@
 package org.corelink.job.command;
 
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.cluster.search.JobWords.Mode;
@@ -17,6 +18,7 @@ import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobPart;
+import org.corelink.job.cluster.SweepIndex;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
@@ -32,33 +34,31 @@ import org.corelink.ui.terminal.CommandSyntax;
 import org.corelink.ui.terminal.LocalReply;
 
 /**
- * One call of {@code corelink logs} for several jobs. The caller's node labels all of them, so that the columns fit and the settings are
- * compared across nodes. Each job's own node names its log, and {@code lib/log-table} puts the two together.
+ * One call of {@code corelink logs} for several jobs. Each row has the settings that its job ran with and that job's own output, or a warning
+ * says that it may not.
+ *
+ * <p>The caller's node labels all rows, so that the columns fit and the settings are compared across nodes. Each job's own node names the
+ * {@linkplain LogSections section} of its log, and {@code lib/log-table} puts the two together.
  */
 @Impure
 record LogTableAction(JobLookup jobs, CommandArguments arguments) {
     private static final String GAP = "  ";
+    private static final int MAX_NAMED = 12;
 
     LocalReply ofSearch() throws CommandException {
-        JobList all = jobs.list(JobPeriod.ALL);
-        JobList own = jobs.search(all, arguments.words(), Mode.INTERACTIVE)
-                .filter(entry -> entry.status() != null && job(entry).isDetached() && jobs.isCallers(record(entry)));
+        JobSearch search = new JobSearch(jobs, arguments.words(), JobPeriod.ALL);
+        Predicate<JobEntry> hasLog =
+                entry -> entry.status() != null && job(entry).isDetached() && jobs.isCallers(record(entry));
+        JobList own = search.withoutReplaced(jobs.search(search.all(), arguments.words(), Mode.INTERACTIVE))
+                .filter(hasLog);
+        List<String> notes = search.notes(own, Mode.INTERACTIVE, hasLog.and(entry -> !search.isReplaced(entry)));
         if (own.entries().isEmpty()) {
-            throw LogsAction.noMatch(jobs, arguments.words());
+            throw LogsAction.noMatch(jobs, arguments.words()).followedBy(notes);
         }
-        Comparator<JobRecord> bySubmission = Comparator.comparingLong(LogTableAction::slurmNumber)
-                .thenComparing(JobRecord::submitted)
-                .thenComparingLong(JobRecord::number);
-        return table(
-                own.entries().stream()
-                        .sorted(Comparator.comparing(LogTableAction::record, bySubmission))
-                        .toList(),
-                all);
-    }
-
-    /** A Slurm job's record only begins on its node, so its times don't follow the submissions. 0 for other jobs. */
-    private static long slurmNumber(JobRecord job) {
-        return job.labels().isSlurmJob() ? JobPart.slurmNumber(job.labels().slurmJob()) : 0;
+        List<JobEntry> entries = search.inOrder(own);
+        SweepIndex sweeps = search.sweeps().index();
+        boolean isExplained = search.isOfWholeSweep() || !notes.isEmpty();
+        return table(entries, search.all(), sweeps, isExplained ? notes : noteOnReruns(entries, sweeps));
     }
 
     LocalReply ofIds(List<JobId> ids) throws CommandException {
@@ -76,13 +76,14 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
             }
             entries.add(entry);
         }
-        return table(entries, all);
+        SweepIndex sweeps = jobs.sweeps().index();
+        return table(entries, all, sweeps, noteOnReruns(entries, sweeps));
     }
 
     /** The part of another node's table that this node has. */
     LocalReply tagged(List<JobId> ids) throws CommandException {
         ClientSteps steps = new ClientSteps();
-        addOwn(ids, steps);
+        addFiles(ids, List.of(), steps);
         return steps.printLogTable("tagged", lines(), arguments.has(JobSyntax.FOLLOW))
                 .reply();
     }
@@ -100,38 +101,20 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         return steps.reply();
     }
 
-    private LocalReply table(List<JobEntry> entries, JobList all) throws CommandException {
+    private LocalReply table(List<JobEntry> entries, JobList all, SweepIndex sweeps, List<String> notes)
+            throws CommandException {
         if (!jobs.isClientCurrent()) {
             throw JobLookup.outdatedClient();
         }
         boolean follows = arguments.has(JobSyntax.FOLLOW);
         ClientSteps steps = new ClientSteps();
         jobs.noteOnMissingArguments(entries).ifPresent(steps::warn);
-        noteOnReruns(entries).ifPresent(steps::warn);
-        List<String> labels = labels(entries, jobs.arguments(all));
-        Map<NodeId, List<JobId>> byNode = new LinkedHashMap<>();
-        boolean hasSingles = false;
+        notes.forEach(steps::warn);
+        List<String> labels = labels(entries, jobs.settings(all, sweeps).texts(entries));
         for (int index = 0; index < entries.size(); index++) {
-            JobRecord record = record(entries.get(index));
-            JobId id = JobLookup.ids(entries.get(index)).getFirst();
-            steps.addToLogTable("label", key(id), labels.get(index));
-            if (record.start() == null && (record.isOver() || !follows)) {
-                continue;
-            }
-            // A shared home directory can have the log of a Slurm job whose node takes no logins.
-            if (!jobs.isHere(id) && (id.isInSlurm() || record.labels().isHandedToSlurm())) {
-                steps.addToLogTable("single", key(id), "");
-                hasSingles = true;
-            } else {
-                byNode.computeIfAbsent(id.node(), _ -> new ArrayList<>()).add(id);
-            }
+            steps.addToLogTable("label", key(JobLookup.ids(entries.get(index)).getFirst()), labels.get(index));
         }
-        for (List<JobId> ids : byNode.values()) {
-            addNode(ids, steps);
-        }
-        if (hasSingles) {
-            steps.addLogSource("singles", List.of());
-        }
+        addSources(entries, follows, steps);
         steps.printLogTable(arguments.has(CommandSyntax.JSON) ? "json" : "text", lines(), follows);
         if (lines().equals("1") && !follows) {
             new SnapshotJobs(jobs).report(entries, steps);
@@ -139,27 +122,64 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         return steps.reply();
     }
 
-    /** A rerun is a sweep of its own, so the table would silently lack its result. */
-    private Optional<String> noteOnReruns(List<JobEntry> entries) {
-        Set<String> listed =
-                entries.stream().map(entry -> entry.facts().shortId()).collect(Collectors.toSet());
-        List<String> reruns = entries.stream()
-                .flatMap(entry -> Stream.ofNullable(job(entry).stored()))
-                .map(JobLabels.Stored::rerunAs)
-                .filter(id -> !id.isEmpty() && !listed.contains(id))
-                .toList();
-        if (reruns.isEmpty()) {
-            return Optional.empty();
+    /** Says where the client gets each log. */
+    private void addSources(List<JobEntry> entries, boolean follows, ClientSteps steps) throws CommandException {
+        List<JobId> files = new ArrayList<>();
+        List<JobPart> singles = new ArrayList<>();
+        Map<NodeId, List<JobId>> byNode = new LinkedHashMap<>();
+        Set<String> offline = new TreeSet<>();
+        for (JobEntry entry : entries) {
+            JobPart part = entry.firstPart().orElseThrow();
+            JobId id = JobId.of(part);
+            if (part.record().start() == null && (part.record().isOver() || !follows)) {
+                continue;
+            }
+            if (jobs.isHere(id)) {
+                files.add(id);
+            } else if (id.isInSlurm() || part.record().labels().isHandedToSlurm()) {
+                // A shared home directory can have the log of a Slurm job whose node takes no logins.
+                steps.addToLogTable("single", key(id));
+                singles.add(part);
+            } else if (!follows
+                    && LogsAction.isOffline(jobs, id)
+                    && jobs.logs().findShared(part).isPresent()) {
+                files.add(id);
+                offline.add(LogsAction.describeOffline(part));
+            } else {
+                byNode.computeIfAbsent(id.node(), _ -> new ArrayList<>()).add(id);
+            }
         }
-        return Optional.of("Jobs that were rerun: " + reruns.size()
-                + ". For their new results: corelink logs --all --tail 1 " + ShellWord.of(String.join(",", reruns)));
+        offline.forEach(steps::warn);
+        addFiles(files, singles, steps);
+        byNode.values().forEach(ids -> addNode(ids, steps));
+        if (!singles.isEmpty()) {
+            steps.addLogSource("singles", List.of());
+        }
     }
 
-    private void addNode(List<JobId> ids, ClientSteps steps) throws CommandException {
-        if (jobs.isHere(ids.getFirst())) {
-            addOwn(ids, steps);
-            return;
+    /** The table would silently lack their results. */
+    private static List<String> noteOnReruns(List<JobEntry> entries, SweepIndex sweeps) {
+        Set<String> listed =
+                entries.stream().map(entry -> entry.facts().shortId()).collect(Collectors.toSet());
+        List<JobEntry> repeated = entries.stream()
+                .filter(entry -> Stream.ofNullable(job(entry).stored())
+                        .map(JobLabels.Stored::rerunAs)
+                        .anyMatch(id -> !id.isEmpty() && !listed.contains(id)))
+                .toList();
+        if (repeated.isEmpty()) {
+            return List.of();
         }
+        String search = repeated.stream()
+                .flatMap(entry -> sweeps.sweepOf(entry.id()).stream())
+                .distinct()
+                .limit(MAX_NAMED)
+                .map(sweep -> ShellWord.of(sweep.search()))
+                .collect(Collectors.joining(" or "));
+        return List.of("Jobs that were rerun: " + repeated.size()
+                + ". For their new results: corelink logs --all --tail 1 " + search);
+    }
+
+    private void addNode(List<JobId> ids, ClientSteps steps) {
         try {
             steps.addLogSource(NodeNames.find(jobs.view(), ids.getFirst().node().value()), JobId.arguments(ids));
         } catch (CommandException e) {
@@ -167,14 +187,43 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         }
     }
 
-    private void addOwn(List<JobId> ids, ClientSteps steps) throws CommandException {
-        List<JobRecord> records = jobs.require(ids);
-        for (int index = 0; index < ids.size(); index++) {
-            JobRecord record = records.get(index);
-            LogsAction.requireOwner(jobs, ids.get(index), record);
-            steps.addToLogTable("file", key(ids.get(index)), LogsAction.log(jobs, ids.get(index), record));
+    /**
+     * Adds the logs that the client reads itself, and warns of those that may have other jobs' output.
+     *
+     * @param ids those of this node, and those whose logs are in the home directory
+     * @param singles the jobs whose whole logs it prints in another way
+     */
+    private void addFiles(List<JobId> ids, List<JobPart> singles, ClientSteps steps) throws CommandException {
+        List<JobPart> records =
+                jobs.tracker().records(Instant.MIN, part -> part.record().number() > 0);
+        Map<JobId, JobPart> parts =
+                records.stream().collect(Collectors.toMap(JobId::of, part -> part, (first, _) -> first));
+        LogSections sections = new LogSections(records, jobs.logs(), jobs.now());
+        List<JobPart> doubtful =
+                new ArrayList<>(singles.stream().filter(sections::isShared).toList());
+        var _ = jobs.require(ids);
+        for (JobId id : ids) {
+            JobPart part = Objects.requireNonNull(parts.get(id));
+            LogsAction.requireOwner(jobs, id, part.record());
+            String log = jobs.isHere(id)
+                    ? LogsAction.log(jobs, id, part.record())
+                    : jobs.logs().findShared(part).orElseThrow();
+            LogSections.Section section = sections.of(part);
+            String start = part.record().isQueued() ? "end" : Long.toString(section.start());
+            steps.addToLogTable("file", key(id), log, start, Objects.toString(section.end(), ""));
+            if (section.isDoubtful()) {
+                doubtful.add(part);
+            }
         }
-        steps.addLogSource("own", JobId.arguments(ids));
+        if (!ids.isEmpty()) {
+            steps.addLogSource("own", JobId.arguments(ids));
+        }
+        if (!doubtful.isEmpty()) {
+            steps.warn("Warning: These jobs share a log with others, so they may show another job's output: "
+                    + doubtful.stream().limit(MAX_NAMED).map(JobPart::shortId).collect(Collectors.joining(", "))
+                    + (doubtful.size() > MAX_NAMED ? " and " + (doubtful.size() - MAX_NAMED) + " more" : "")
+                    + ". Leave out --output, or give each job a file of its own.");
+        }
     }
 
     private List<String> labels(List<JobEntry> entries, Map<String, String> differing) {

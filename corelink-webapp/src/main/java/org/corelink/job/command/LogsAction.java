@@ -9,12 +9,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.corelink.cluster.NodeView;
 import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
 import org.corelink.job.JobResult;
 import org.corelink.job.cluster.Job;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.slurm.SlurmLookup;
@@ -65,6 +67,10 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
             return withoutRecord(id, lines.orElse("+1"), passed);
         }
         if (!jobs.isHere(id) && !arguments.has(CommandSyntax.FORWARDED)) {
+            Optional<LocalReply> fromHome = readFromHome(id, lines.orElse("+1"));
+            if (fromHome.isPresent()) {
+                return fromHome.get();
+            }
             ClientSteps steps = new ClientSteps();
             JobLookup.FileSteps files = (job, record, local) -> local.fromJobFile(
                     "log", job.slurmJob(), JobLookup.noJobFile(job), mode(!record.isOver()), lines.orElse("+1"));
@@ -108,6 +114,33 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
                         Optional.ofNullable(processes.get().get(id.number()))
                                 .filter(_ -> arguments.has(JobSyntax.FOLLOW)))
                 .reply();
+    }
+
+    /** Empty unless the job's node is offline, and this one has its log. */
+    private Optional<LocalReply> readFromHome(JobId id, String lines) {
+        if (!isOffline(jobs, id) || arguments.has(JobSyntax.FOLLOW)) {
+            return Optional.empty();
+        }
+        return jobs.tracker().records(Instant.MIN, part -> JobId.of(part).equals(id)).stream()
+                .findFirst()
+                .flatMap(part -> jobs.logs()
+                        .findShared(part)
+                        .map(log -> arguments.has(CommandSyntax.JSON)
+                                ? LocalReply.ok(JsonFields.toText(json ->
+                                        json.text("shortId", part.shortId()).text("log", log)))
+                                : new ClientSteps()
+                                        .warn(describeOffline(part))
+                                        .log(log, lines, Optional.empty())
+                                        .reply()));
+    }
+
+    static boolean isOffline(JobLookup jobs, JobId id) {
+        return !id.isInSlurm()
+                && jobs.view().node(id.node()).filter(NodeView::isAlive).isEmpty();
+    }
+
+    static String describeOffline(JobPart job) {
+        return job.host() + " isn't online, so its logs are read from your home directory, and may be unfinished.";
     }
 
     private List<String> passOn(List<JobId> ids) {

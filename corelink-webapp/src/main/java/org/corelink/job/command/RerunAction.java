@@ -1,11 +1,13 @@
 package org.corelink.job.command;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -78,8 +80,9 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
 
     private LocalReply search(List<String> words, RerunChange change) throws CommandException {
         boolean isAll = arguments.has(JobSyntax.ALL);
-        JobList all = jobs.list(isAll ? JobPeriod.ALL : JobPeriod.DAY);
-        JobList own = jobs.search(all, words, Mode.STRICT)
+        JobSearch search = new JobSearch(jobs, words, isAll ? JobPeriod.ALL : JobPeriod.DAY);
+        JobList all = search.all();
+        JobList own = search.withoutReplaced(jobs.search(all, words, Mode.STRICT))
                 .filter(entry ->
                         entry.status() != null && entry.isOf(jobs.caller().user()));
         Set<JobId> lost = jobs.lostInReinstallation(own.entries().stream()
@@ -95,8 +98,13 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                 .map(each -> each.getValue() + " " + each.getKey())
                 .collect(Collectors.joining(", "));
         int count = found.entries().size();
+        Predicate<JobEntry> isWanted = entry -> entry.status() != null
+                && entry.isOf(jobs.caller().user())
+                && reasonToSkip(entry, lost).isEmpty();
+        List<String> notes = new ArrayList<>(search.describeGaps());
+        search.describeRestOrOlder(found, Mode.STRICT, isWanted).ifPresent(notes::add);
         String timedOut = JobQuery.replaceFailed(String.join(" ", words), "time-limit");
-        if (own.entries().isEmpty() && hasOwnMatch(all, timedOut)) {
+        if (own.entries().isEmpty() && hasOwnMatch(search, timedOut)) {
             throw new CommandException(
                     CommandException.FAILED,
                     "None of your jobs matches this search, because a time limit doesn't count as a failure. To rerun"
@@ -104,16 +112,21 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
         }
         if (count == 0) {
             throw new CommandException(
-                    CommandException.FAILED,
-                    !skipped.isEmpty()
-                            ? "Nothing to rerun. Your matching jobs: " + skipped + "."
-                            : JobLookup.withKeyedTerm(
-                                    "None of your jobs matches this search."
-                                            + (isAll ? "" : " For those that ended more than 24 hours ago, add --all.")
-                                            + jobs.adviceOnNames(words),
-                                    String.join(" ", words)));
+                            CommandException.FAILED,
+                            !skipped.isEmpty()
+                                    ? "Nothing to rerun. Your matching jobs: " + skipped + "."
+                                    : JobLookup.withKeyedTerm(
+                                            "None of your jobs matches this search."
+                                                    + (isAll || search.isOfWholeSweep() || !notes.isEmpty()
+                                                            ? ""
+                                                            : " For those that ended more than 24 hours ago, add"
+                                                                    + " --all.")
+                                                    + jobs.adviceOnNames(words),
+                                            String.join(" ", words)))
+                    .followedBy(notes);
         }
         ClientSteps steps = new ClientSteps();
+        notes.forEach(steps::warn);
         if (!skipped.isEmpty()) {
             steps.warn("Skipping some of your matching jobs: " + skipped + ".");
         }
@@ -128,8 +141,8 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
                 .reply();
     }
 
-    private boolean hasOwnMatch(JobList all, String search) throws CommandException {
-        return jobs.search(all, List.of(search), Mode.STRICT).entries().stream()
+    private boolean hasOwnMatch(JobSearch search, String text) throws CommandException {
+        return search.withoutReplaced(jobs.search(search.all(), List.of(text), Mode.STRICT)).entries().stream()
                 .anyMatch(entry ->
                         entry.status() != null && entry.isOf(jobs.caller().user()));
     }

@@ -1,49 +1,40 @@
 package org.corelink.job.command;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobRecord.JobCommand;
+import org.corelink.job.cluster.JobNotes;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The commands of the caller's detached jobs, as {@code lib/run} has noted them in the caller's home directory. They stand in for those that
- * other nodes keep to themselves, and only serve one response.
- */
+/** The notes of the caller's jobs and logs, which the client has sent from the caller's home directory. They only serve one response. */
 public final class Submissions {
     static final Submissions NONE = new Submissions("", "");
 
-    /** After a reinstallation, a node uses its numbers again. Clocks differ by less than this. */
-    private static final Duration MAX_OFFSET = Duration.ofHours(1);
-
-    private static final int FIELDS = 5;
-
-    private final Map<String, Noted> byId = new HashMap<>();
+    private final JobNotes notes = new JobNotes();
+    private final LogNotes logs;
     private final String user;
 
-    private record Noted(Instant time, JobCommand command) {}
-
-    /** Each line has the time in seconds, the ID, the directory, the settings and the command, separated by tabs. Others are skipped. */
     Submissions(String text, String user) {
         this.user = user;
-        for (String line : text.split("\n", -1)) {
-            String[] fields = line.split("\t", -1);
-            if (fields.length == FIELDS && fields[0].matches("[0-9]{1,11}")) {
-                JobCommand command = new JobCommand(fields[4], fields[2], "").withSettings(fields[3]);
-                byId.put(fields[1], new Noted(Instant.ofEpochSecond(Long.parseLong(fields[0])), command));
-            }
-        }
+        notes.add(text);
+        logs = new LogNotes(text, user);
     }
 
-    /** Whether it's a job of this user for which such a line can say more than its record does. */
+    LogNotes logs() {
+        return logs;
+    }
+
+    Optional<JobNotes.Note> note(JobPart part) {
+        return part.record().labels().user().equals(user) ? notes.find(part) : Optional.empty();
+    }
+
+    /** Whether it's a job of this user for which a note can say more than its record does. */
     static boolean canComplete(JobRecord job, String user) {
         JobLabels labels = job.labels();
         return labels.starter() == JobLabels.Starter.DETACHED
@@ -51,8 +42,9 @@ public final class Submissions {
                 && (job.command() == null || labels.isHandedToSlurm());
     }
 
+    /** Lets searches find the arguments of those jobs. {@link JobSettings} decides what is shown. */
     JobList complete(JobList list) {
-        if (byId.isEmpty()) {
+        if (notes.isEmpty()) {
             return list;
         }
         List<JobEntry> entries = list.entries().stream().map(this::complete).toList();
@@ -75,16 +67,9 @@ public final class Submissions {
 
     /** A job that was rerun on its own node is only noted there. */
     private @Nullable JobCommand find(JobPart part) {
-        Noted noted = byId.get(part.shortId());
-        Instant submitted = part.record().submitted();
-        // The record of a Slurm job begins when it starts.
-        if (noted != null
-                && (part.record().labels().isHandedToSlurm()
-                        || Duration.between(noted.time, submitted).abs().compareTo(MAX_OFFSET) < 0)) {
-            return noted.command;
-        }
         JobLabels.Stored stored = part.record().labels().stored();
-        Noted original = stored == null ? null : byId.get(stored.rerunOf());
-        return original == null || original.command.settings().isEmpty() ? null : original.command;
+        Optional<JobNotes.Note> original = notes.find(stored == null ? "" : stored.rerunOf())
+                .filter(note -> !note.settings().isEmpty());
+        return notes.find(part).or(() -> original).map(JobNotes.Note::command).orElse(null);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords.Mode;
 import org.corelink.job.Exit;
 import org.corelink.job.JobRecord;
@@ -43,9 +44,9 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
     private static final Duration ARRIVAL = Duration.ofSeconds(2);
 
     public LocalReply run() throws CommandException, InterruptedException {
-        List<JobId> ids = ids();
-        Map<JobId, JobRecord> records = jobs.records(ids);
         ClientSteps steps = new ClientSteps();
+        List<JobId> ids = ids(steps);
+        Map<JobId, JobRecord> records = jobs.records(ids);
         Map<JobId, String> lostJobs = jobs.unknownResults(ids);
         List<JobId> over = ids.stream()
                 .takeWhile(id -> lostJobs.containsKey(id)
@@ -156,7 +157,7 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
                 .reply();
     }
 
-    private List<JobId> ids() throws CommandException, InterruptedException {
+    private List<JobId> ids(ClientSteps steps) throws CommandException, InterruptedException {
         List<String> words = arguments.words();
         boolean isFirst = ClientSteps.since(arguments).isEmpty();
         List<JobId> ids;
@@ -164,8 +165,10 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
             ids = JobLookup.read(words);
         } else if (JobLookup.areIds(words)) {
             ids = jobs.resolve(words);
+        } else if (!JobQuery.wholeSweeps(String.join(" ", words)).isEmpty()) {
+            ids = searchWholeSweep(words, steps);
         } else {
-            ids = search(words);
+            ids = search(words, steps);
         }
         ids = jobs.locate(ids);
         if (arguments.has(CommandSyntax.FORWARDED) || !jobs.caller().mayView()) {
@@ -187,7 +190,23 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
         return ids;
     }
 
-    private List<JobId> search(List<String> words) throws CommandException, InterruptedException {
+    /** The rows of its table, also those that are over. */
+    private List<JobId> searchWholeSweep(List<String> words, ClientSteps steps)
+            throws CommandException, InterruptedException {
+        JobLookup latest = jobs.afterArrivals();
+        JobSearch search = new JobSearch(latest, words, JobPeriod.HOUR);
+        JobList found = search.withoutReplaced(latest.search(search.all(), words, Mode.SCRIPT))
+                .filter(entry -> !JobLookup.ids(entry).isEmpty());
+        if (found.entries().isEmpty()) {
+            throw CommandException.usage("No job matches this search. To list your jobs: corelink jobs --all mine");
+        }
+        search.describeGaps().forEach(steps::warn);
+        return search.inOrder(found).stream()
+                .map(entry -> JobLookup.ids(entry).getFirst())
+                .toList();
+    }
+
+    private List<JobId> search(List<String> words, ClientSteps steps) throws CommandException, InterruptedException {
         if (String.join("", words).isBlank()) {
             throw CommandException.usage("Name the jobs to wait for, such as 17, ws2/17 or mine.");
         }
@@ -211,11 +230,21 @@ public record WaitAction(JobLookup jobs, CommandArguments arguments, SweepResult
                     .forEach(job -> active.remove(job.getKey()));
         }
         List<JobId> lost = onFormerNodes(latest, words);
+        JobSearch search = new JobSearch(latest, words, JobPeriod.HOUR);
+        List<String> notes = search
+                .describeRest(
+                        latest.search(search.all(), words, Mode.SCRIPT),
+                        Mode.SCRIPT,
+                        entry -> entry.group() != JobEntry.State.FINISHED)
+                .stream()
+                .toList();
+        notes.forEach(steps::warn);
         if (active.isEmpty() && lost.isEmpty()) {
             throw CommandException.usage("No queued or running job matches this search."
-                    + Optional.of(jobs.adviceOnNames(words))
-                            .filter(advice -> !advice.isEmpty())
-                            .orElse(" For results: corelink jobs --all mine"));
+                            + Optional.of(jobs.adviceOnNames(words))
+                                    .filter(advice -> !advice.isEmpty())
+                                    .orElse(" For results: corelink jobs --all mine"))
+                    .followedBy(notes);
         }
         Set<JobId> earlier = sweeps.of(active, latest);
         Set<JobId> all = new HashSet<>(active);

@@ -26,6 +26,7 @@ import org.corelink.job.cluster.JobCache;
 import org.corelink.job.cluster.JobExchange;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.NoteFile;
 import org.corelink.job.cluster.Suspect;
 import org.corelink.job.list.JobResources;
 import org.corelink.job.local.JobRecorder;
@@ -51,9 +52,10 @@ public final class JobFeature implements Feature {
     private final EventRecorder events;
     private final JobExchange exchange;
 
-    // Both are empty if this node neither publishes nor stores anything about its users.
+    // These are empty if this node neither publishes nor stores anything about its users.
     private final Optional<JobRecorder> recorder;
     private final Optional<JobCache> cache;
+    private final Optional<NoteFile> notes;
 
     /** @param recorder empty with {@code --people no} */
     public JobFeature(
@@ -68,6 +70,7 @@ public final class JobFeature implements Feature {
         recorder.ifPresent(own -> tracker.replicas().useOwn(self, name, own.records()));
         cache = recorder.map(own ->
                 new JobCache(data, tracker, self, part -> own.adopt(part.record(), part.lastOnline()), Instant.now()));
+        notes = recorder.map(_ -> new NoteFile(data, tracker.notes()));
         exchange = new JobExchange(
                 ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE),
                 recorder.map(JobRecorder::records),
@@ -136,6 +139,7 @@ public final class JobFeature implements Feature {
                 .toList());
         exchange.tick(now.time());
         cache.ifPresent(file -> file.saveIfDue(now.nanos()));
+        notes.ifPresent(file -> file.saveIfDue(now));
     }
 
     private static EventDetails failure(JobStatus status, Suspect cause) {
@@ -156,5 +160,6 @@ public final class JobFeature implements Feature {
     public void close() {
         messages.close();
         cache.ifPresent(JobCache::close);
+        notes.ifPresent(NoteFile::close);
     }
 }

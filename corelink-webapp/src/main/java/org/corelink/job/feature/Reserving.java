@@ -2,11 +2,14 @@ package org.corelink.job.feature;
 
 import jakarta.servlet.http.HttpServlet;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.corelink.auth.Permission;
 import org.corelink.auth.access.AuditLog;
@@ -18,6 +21,7 @@ import org.corelink.cluster.simulation.SimulatedNodes;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.QueueEngine;
 import org.corelink.job.QueueOrder;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.command.JobIdCommands;
 import org.corelink.job.local.JobRecorder;
@@ -43,6 +47,7 @@ import org.corelink.job.run.SlurmService;
 import org.corelink.job.run.SweepIds;
 import org.corelink.job.slurm.GpuDevices;
 import org.corelink.job.slurm.SlurmListing;
+import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.AllocationWatch;
 import org.corelink.node.HostReading;
@@ -142,12 +147,27 @@ public final class Reserving implements Feature {
                                 accounts,
                                 new SlurmService(
                                         listing, jobs, recorder.orElseThrow(), runs.messages(), takesTurnsInSlurm),
-                                new SweepIds((since, filter) ->
-                                        console.get(JobTracker.class).records(since, filter)))
-                        .commands())
+                                new SweepIds((since, filter) -> findJobs(since, filter, listing)))
+                        .commands(() -> console.get(JobTracker.class).notes()))
                 .orElse(List.of());
         queue.ifPresent(runs -> console.add(JobOutput.class, runs.output()));
         queue.ifPresent(QueueServer::start);
+    }
+
+    /** A rerun, which searches all records, can be of a job that never started in Slurm. Its command has just asked for Slurm's list. */
+    private List<JobPart> findJobs(Instant since, Predicate<JobPart> filter, SlurmListing listing) {
+        JobTracker tracker = console.get(JobTracker.class);
+        List<JobPart> parts = new ArrayList<>(tracker.records(since, filter));
+        if (listing.isEngine() && since.equals(Instant.MIN)) {
+            SlurmLookup.Reader root = new SlurmLookup.Reader(null, true, null);
+            SlurmLookup.since(Instant.now().minus(Duration.ofMinutes(1)), listing, tracker, console.view(), root)
+                    .unrecorded()
+                    .stream()
+                    .flatMap(job -> job.status().job().parts().stream())
+                    .filter(filter)
+                    .forEach(parts::add);
+        }
+        return parts;
     }
 
     private boolean isDemo() {

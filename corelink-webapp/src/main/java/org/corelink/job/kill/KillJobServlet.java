@@ -19,6 +19,8 @@ import org.corelink.job.JobState;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.SweepIndex;
+import org.corelink.job.cluster.WholeSweep;
 import org.corelink.job.kill.JobKiller.Signal;
 import org.corelink.job.kill.KillPlan.Obstacle;
 import org.corelink.node.linux.RunningProcess;
@@ -27,7 +29,7 @@ import org.corelink.ui.context.Console;
 
 /**
  * Kills a job's processes on this node, or cancels a queued job: {@code POST} with the session's token and {@code job}, and {@code force=true} for SIGKILL. With
- * {@code sweep=true}, it cancels the queued jobs of that job's sweep on this node. It redirects to the job's page, which shows the result or asks for the password.
+ * {@code sweep=true}, it cancels the queued jobs of that job's whole sweep on this node. It redirects to the job's page, which shows the result or asks for the password.
  */
 @Impure
 public final class KillJobServlet extends FormServlet {
@@ -163,14 +165,21 @@ public final class KillJobServlet extends FormServlet {
         }
 
         private List<Job> queuedInSweep() {
-            return console.get(JobTracker.class).all().stream()
+            JobTracker tracker = console.get(JobTracker.class);
+            SweepIndex sweeps = new SweepIndex(
+                    tracker
+                            .records(
+                                    Instant.MIN,
+                                    part -> part.record().labels().user().equals(job.user()))
+                            .stream());
+            Optional<WholeSweep> sweep = sweeps.sweepOf(job.id());
+            return tracker.all().stream()
                     .filter(status -> status.state() == JobState.QUEUED)
                     .map(JobStatus::job)
-                    .filter(each -> each.user().equals(job.user())
-                            && (job.sweep().isEmpty()
-                                    ? each.hasId(job.id())
-                                    : each.sweep().equals(job.sweep()))
-                            && each.parts().stream().allMatch(killer::isHere))
+                    .filter(each -> sweep.isEmpty()
+                            ? each.hasId(job.id())
+                            : sweeps.sweepOf(each.id()).equals(sweep))
+                    .filter(each -> each.parts().stream().allMatch(killer::isHere))
                     .toList();
         }
 

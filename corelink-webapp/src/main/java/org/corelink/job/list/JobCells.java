@@ -62,7 +62,8 @@ public record JobCells(String waited, String runtime, String utilization, String
                 text(metrics.ramBytes(), bytes -> Quantity.gib(bytes / BYTES_PER_MIB) + "G", missing));
     }
 
-    private static String shortDuration(Duration runtime) {
+    /** {@code "4h12m"}. */
+    public static String shortDuration(Duration runtime) {
         if (runtime.toDays() > 0) {
             return runtime.toDays() + "d" + runtime.toHoursPart() + "h";
         }

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobResult;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -140,6 +141,11 @@ public record JobEntry(
                 queue,
                 facts,
                 other);
+    }
+
+    /** The part that names its job; empty unless this server tracks it. */
+    public Optional<JobPart> firstPart() {
+        return Optional.ofNullable(status).map(known -> known.job().parts().getFirst());
     }
 
     /** Whether {@code corelink run} holds GPUs for it that no process uses. */

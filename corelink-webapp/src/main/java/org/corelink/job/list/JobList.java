@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,6 +20,8 @@ import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.NoteStore;
+import org.corelink.job.cluster.SweepIndex;
 import org.corelink.job.list.JobEntry.State;
 import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.node.LegacyText;
@@ -144,8 +147,10 @@ public record JobList(
     public JobList search(
             String search, @Nullable String reader, ClusterView view, Function<List<ListedJob>, JobWords> words) {
         Map<NodeId, NodeView> nodes = view.byId();
-        List<ListedJob> jobs =
-                entries.stream().map(entry -> new ListedJob(entry, nodes, time)).toList();
+        SweepIndex sweeps = JobQuery.wholeSweeps(search).isEmpty() ? new SweepIndex(Stream.empty()) : sweeps();
+        List<ListedJob> jobs = entries.stream()
+                .map(entry -> new ListedJob(entry, nodes, time, sweeps))
+                .toList();
         JobQuery query = JobQuery.parse(search, view, reader, words.apply(jobs));
         return new JobList(
                 time,
@@ -157,6 +162,32 @@ public record JobList(
                 unlisted,
                 period,
                 query.hints(jobs));
+    }
+
+    /** Its sweeps are only whole if {@link SweepLookup#extend} has added their older jobs. */
+    public SweepIndex sweeps() {
+        return new SweepIndex(entries.stream().flatMap(entry -> entry.firstPart().stream()));
+    }
+
+    /** Lets {@code args:} find other nodes' jobs that were submitted here. */
+    public JobList withNotes(NoteStore notes) {
+        List<JobEntry> completed = entries.stream()
+                .map(entry -> entry.firstPart()
+                        .filter(part -> part.record().command() == null)
+                        .flatMap(notes::find)
+                        .map(note -> entry.with(
+                                Objects.requireNonNull(entry.status()).withCommand(note.command())))
+                        .orElse(entry))
+                .toList();
+        return new JobList(time, completed, unlisted, period, hints);
+    }
+
+    /** The order for people: what isn't over comes first, whoever owns it. */
+    public JobList withActiveFirst() {
+        List<JobEntry> sorted = entries.stream()
+                .sorted(Comparator.comparing(entry -> entry.group() == State.FINISHED))
+                .toList();
+        return new JobList(time, sorted, unlisted, period, hints);
     }
 
     /** Leaves out the jobs that ended earlier. */

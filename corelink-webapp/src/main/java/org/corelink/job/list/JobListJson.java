@@ -2,6 +2,7 @@ package org.corelink.job.list;
 
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -30,11 +31,15 @@ public final class JobListJson {
     private JobListJson() {}
 
     public static byte[] write(JobList list, ClusterView view) {
-        return write(list, view, _ -> Optional.empty());
+        return write(list, view, _ -> Optional.empty(), Map.of());
     }
 
-    /** For a command on the job's node. {@code commands} has what the caller may see of each job. */
-    public static byte[] write(JobList list, ClusterView view, Function<JobEntry, Optional<JobCommand>> commands) {
+    /** For a command on the job's node. {@code commands} and {@code settings} have what the caller may see of each job. */
+    public static byte[] write(
+            JobList list,
+            ClusterView view,
+            Function<JobEntry, Optional<JobCommand>> commands,
+            Map<String, String> settings) {
         return JsonFields.document(json -> json.text("time", list.time())
                 .text("period", list.period().key())
                 .objects("jobs", list.entries(), (fields, entry) -> {
@@ -45,8 +50,8 @@ public final class JobListJson {
                                     .text("log", command.log())
                                     .text("note", command.note())
                                     .text("logEnd", command.logEnd())
-                                    .text("omittedVariables", command.omittedVariables())
-                                    .text("settings", command.settings()));
+                                    .text("omittedVariables", command.omittedVariables()));
+                    fields.text("settings", settings.getOrDefault(entry.id(), ""));
                 })
                 .objects("unlistedNodes", list.unlisted(), JobListJson::write)
                 .texts("hints", list.hints()));

@@ -9,6 +9,7 @@ import java.util.List;
 import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.WholeSweep;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.shared.Impure;
@@ -46,12 +47,15 @@ public final class JobListResource {
                 () -> call.parameter("since").map(JobListResource::time).orElse(Instant.MIN));
         Snapshot snapshot = call.snapshot();
         WorkQueue.Work<byte[]> list = () -> {
-            JobList all = JobList.of(tracker, period, snapshot.view(), snapshot.time())
-                    .with(SlurmLookup.recent(slurm, tracker, snapshot.view(), reader), snapshot.view())
-                    .endedSince(since);
+            SlurmLookup ofReader = SlurmLookup.recent(slurm, tracker, snapshot.view(), reader);
+            SweepLookup sweeps = new SweepLookup(tracker, ofReader, snapshot.view());
+            JobList recent = JobList.of(tracker, period, snapshot.view(), snapshot.time())
+                    .with(ofReader, snapshot.view());
+            List<WholeSweep> named = sweeps.named(JobQuery.wholeSweeps(search));
+            JobList all = named.isEmpty() ? recent.endedSince(since) : sweeps.extend(recent, named);
             JobList found = Call.read(() ->
                     all.search(search, reader, snapshot.view(), jobs -> JobWords.loose(jobs, JobWords.Mode.SCRIPT)));
-            return JobListJson.write(found, snapshot.view());
+            return JobListJson.write(found.endedSince(since), snapshot.view());
         };
         try {
             return call.answer(

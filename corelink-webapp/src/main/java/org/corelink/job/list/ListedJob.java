@@ -13,14 +13,26 @@ import org.corelink.gossip.NodeId;
 import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
 import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.SweepIndex;
 import org.corelink.job.list.JobEntry.Place;
 import org.corelink.shared.EnumWords;
 import org.jspecify.annotations.Nullable;
 
 /** A row of the job list as a search sees it. */
-public record ListedJob(JobEntry entry, Map<NodeId, NodeView> nodes, Instant now) implements SearchedJob {
+public record ListedJob(JobEntry entry, Map<NodeId, NodeView> nodes, Instant now, SweepIndex sweeps)
+        implements SearchedJob {
 
     private static final double MIB = 1 << 20;
+
+    /** For a search without whole sweeps. */
+    public ListedJob(JobEntry entry, Map<NodeId, NodeView> nodes, Instant now) {
+        this(entry, nodes, now, new SweepIndex(Stream.empty()));
+    }
+
+    @Override
+    public boolean isInWholeSweep(String id) {
+        return sweeps.sweepOf(entry.id()).filter(sweeps.named(id)::contains).isPresent();
+    }
 
     @Override
     public String user() {

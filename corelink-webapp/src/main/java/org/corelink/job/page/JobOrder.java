@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import org.corelink.cluster.search.SearchedJob;
@@ -17,19 +18,29 @@ import org.jspecify.annotations.Nullable;
  * @param column empty for the default order
  */
 record JobOrder(String column, boolean isDescending) {
+    /** A column of a sweep's page has this before its index. */
+    static final String PARAMETER = "p";
+
     private static final Set<String> TEXTS = Set.of("state", "user", "name", "node");
     private static final Set<String> NUMBERS = Set.of("gpus", "waited", "runtime", "util", "vram", "cpu", "ram");
 
     /** Parses {@code user} or {@code -util}. Anything else is the default order. */
     static JobOrder parse(String text) {
         String column = text.startsWith("-") ? text.substring(1) : text;
-        return TEXTS.contains(column) || NUMBERS.contains(column)
+        return TEXTS.contains(column) || NUMBERS.contains(column) || column.matches(PARAMETER + "[0-9]{1,2}")
                 ? new JobOrder(column, text.startsWith("-"))
                 : new JobOrder("", false);
     }
 
     String text() {
         return (isDescending ? "-" : "") + column;
+    }
+
+    /** The index of the sweep's parameter, which {@link #comparator} leaves to {@link SweepTable}. */
+    OptionalInt parameter() {
+        return column.startsWith(PARAMETER)
+                ? OptionalInt.of(Integer.parseInt(column.substring(PARAMETER.length())))
+                : OptionalInt.empty();
     }
 
     boolean isByValues() {
@@ -51,7 +62,7 @@ record JobOrder(String column, boolean isDescending) {
     }
 
     Comparator<JobEntry> comparator(Instant now) {
-        return switch (column) {
+        return switch (parameter().isPresent() ? "" : column) {
             case "" -> (_, _) -> 0;
             case "state" -> by(JobEntry::state);
             case "user" -> by(entry -> entry.user().toLowerCase(Locale.ROOT));

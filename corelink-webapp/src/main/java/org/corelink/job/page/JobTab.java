@@ -10,6 +10,8 @@ enum JobTab {
     RUNNING,
     STALLED,
     QUEUED,
+    /** Running or queued when it was last known. */
+    UNKNOWN,
     RESERVED,
     SUCCEEDED,
     FAILED,
@@ -20,6 +22,9 @@ enum JobTab {
     static JobTab of(JobEntry entry) {
         if (entry.status() != null && entry.status().hasFailed()) {
             return FAILED;
+        }
+        if (entry.state() == State.UNKNOWN) {
+            return UNKNOWN;
         }
         if (entry.group() != State.FINISHED) {
             return valueOf(entry.group().name());

@@ -11,13 +11,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,22 +25,27 @@ import org.corelink.auth.access.Role;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeAccess;
 import org.corelink.cluster.Quantity;
+import org.corelink.cluster.search.JobQuery;
+import org.corelink.job.cluster.GridOrigin;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.WholeSweep;
 import org.corelink.job.kill.KillJobForm;
-import org.corelink.job.list.JobArguments;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobEntry.Place;
 import org.corelink.job.list.JobEntry.State;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
+import org.corelink.job.list.JobSettings;
+import org.corelink.job.list.SweepLookup;
 import org.corelink.job.list.UnlistedNode;
 import org.corelink.job.list.UnlistedNode.Reason;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.shared.Impure;
+import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.context.ConsoleFacts;
 import org.corelink.ui.page.NodeNotices;
@@ -54,17 +59,16 @@ import org.jspecify.annotations.Nullable;
 @Impure
 public class JobsPage {
     private static final String UNKNOWN_SWEEP =
-            "This link's sweep wasn't found, so the list isn't limited to it. It may be older than this period, or"
-                    + " from a release before 0.03.2. Search for its jobs by name";
+            "This link's sweep wasn't found, so the list isn't limited to it. Its records may be gone, or it's from a"
+                    + " release before 0.03.2. Search for its jobs by name";
+
+    private static final String ALL_ATTEMPTS = "attempts=all";
 
     private static final int PAGE_SIZE = 100;
     private static final int NEAR_PAGES = 10;
 
     /** The state of earlier releases' links, which has all jobs that are over. */
     private static final String FINISHED = State.FINISHED.key();
-
-    /** The searches that still show a sweep as one row. */
-    private static final Set<String> UNFILTERED = Set.of("", "mine");
 
     private final Console console;
     private final HttpServletRequest request;
@@ -80,10 +84,16 @@ public class JobsPage {
     private final int layout;
     private final List<Row> rows;
     private final KillJobForm killing;
-    private final Map<String, SweepRow> sweeps;
-    private final Map<String, String> arguments;
-    private final @Nullable SweepRow open;
-    private final boolean isGrouped;
+    private final boolean showsEarlier;
+    private final ReaderZone zone;
+    private final SweepLookup lookup;
+    private final JobSettings settings;
+
+    /** The folded sweeps, by the IDs of their jobs. */
+    private final Map<String, SweepRow> sweeps = new HashMap<>();
+
+    private final @Nullable OpenSweep open;
+    private final @Nullable ShownSweep openRow;
     private String fault = "";
 
     @Inject
@@ -98,51 +108,82 @@ public class JobsPage {
         SlurmListing slurm = console.get(SlurmListing.class);
         SlurmLookup ofReader = SlurmLookup.recent(slurm, tracker, view, request.getRemoteUser());
         JobList recorded = JobList.of(tracker, period, view, Instant.now());
-        all = recorded.with(ofReader, view);
+        lookup = new SweepLookup(tracker, ofReader, view);
+        List<WholeSweep> asked =
+                lookup.named(List.of(parameter("sweep"))).stream().limit(1).toList();
+        List<WholeSweep> searched = lookup.named(JobQuery.wholeSweeps(parameter("q")));
+        all = lookup.extend(lookup.extend(recorded.with(ofReader, view), asked), searched);
         layout = JobFeed.layout(
                 (period == JobPeriod.HOUR ? recorded : JobList.of(tracker, JobPeriod.HOUR, view, all.time()))
                         .with(SlurmLookup.live(slurm, tracker, view), view));
-        sweeps = SweepRow.find(all.entries());
-        arguments = JobArguments.of(all.entries(), job -> JobPage.maySee(job, request.getRemoteUser()));
-        open = sweeps.get(parameter("sweep"));
-        found = search().filter(entry -> open == null || isIn(open, entry));
         state = Stream.concat(Stream.of(JobTab.values()).map(JobTab::key), Stream.of(FINISHED))
                 .filter(parameter("state")::equals)
                 .findFirst()
                 .orElse("");
+        showsEarlier = parameter("attempts").equals("all");
         order = JobOrder.parse(parameter("sort"));
-        isGrouped = open == null
+        JobList matches = search();
+        boolean isFolded = asked.isEmpty()
                 && state.isEmpty()
                 && order.text().isEmpty()
-                && UNFILTERED.contains(parameter("q").strip())
+                && SweepRow.isUnfiltered(parameter("q"), matches)
                 && parameter("node").isEmpty();
+        List<WholeSweep> folded = isFolded ? lookup.folded(matches) : List.of();
+        JobList whole = lookup.extend(all, folded);
+        settings = new JobSettings(
+                whole.entries(),
+                lookup.index(),
+                tracker.notes()::find,
+                job -> JobPage.maySee(job, request.getRemoteUser()));
+        SweepRow.of(folded, whole, lookup.index())
+                .forEach(sweep -> sweep.attempts().forEach(entry -> sweeps.put(entry.id(), sweep)));
+        open = SweepRow.of(asked, all, lookup.index()).stream()
+                .findFirst()
+                .map(sweep -> new OpenSweep(sweep, settings))
+                .orElse(null);
+        found = open == null ? matches.withActiveFirst() : rowsOf(open.row(), matches);
+        shown = sorted(found.entries().stream().filter(this::isInState).toList());
+        zone = new ReaderZone(request);
+        openRow = open == null ? null : shown(open.row());
+        String number = parameter("page");
+        page = Math.clamp(number.matches("[0-9]{1,6}") ? Integer.parseInt(number) : 1, 1, pageCount());
+        rows = shown.stream()
+                .skip((page - 1L) * PAGE_SIZE)
+                .limit(PAGE_SIZE)
+                .map(this::row)
+                .toList();
+    }
+
+    /** The matching rows of its table, in the grid's order. */
+    private JobList rowsOf(SweepRow sweep, JobList matches) {
+        Set<String> ids = matches.entries().stream().map(JobEntry::id).collect(Collectors.toSet());
+        List<JobEntry> entries = (showsEarlier ? sweep.attempts() : sweep.jobs())
+                .stream().filter(entry -> ids.contains(entry.id())).toList();
+        return new JobList(matches.time(), entries, matches.unlisted(), period, matches.hints());
+    }
+
+    private boolean isInState(JobEntry entry) {
+        return state.isEmpty()
+                || JobTab.of(entry).key().equals(state)
+                || (state.equals(FINISHED) && entry.isIn(State.FINISHED));
+    }
+
+    /** A folded sweep only keeps its first entry. */
+    private List<JobEntry> sorted(List<JobEntry> entries) {
+        if (open != null && order.parameter().isPresent()) {
+            return open.table().sort(entries, order.parameter().getAsInt(), order.isDescending());
+        }
         Set<String> listed = new HashSet<>();
-        shown = found.entries().stream()
-                .filter(entry -> state.isEmpty()
-                        || JobTab.of(entry).key().equals(state)
-                        || (state.equals(FINISHED) && entry.isIn(State.FINISHED)))
+        return entries.stream()
                 .filter(entry ->
                         sweepOf(entry).map(sweep -> listed.add(sweep.id())).orElse(true))
                 .sorted(order.comparator(all.time()))
                 .toList();
-        String asked = parameter("page");
-        page = Math.clamp(asked.matches("[0-9]{1,6}") ? Integer.parseInt(asked) : 1, 1, pageCount());
-        ReaderZone zone = new ReaderZone(request);
-        rows = shown.stream()
-                .skip((page - 1L) * PAGE_SIZE)
-                .limit(PAGE_SIZE)
-                .map(entry -> row(entry, zone))
-                .toList();
-    }
-
-    private boolean isIn(SweepRow sweep, JobEntry entry) {
-        SweepRow own = sweeps.get(entry.id());
-        return own != null && own.id().equals(sweep.id());
     }
 
     /** The sweep that takes the place of a job's row. */
     private Optional<SweepRow> sweepOf(JobEntry entry) {
-        return Optional.ofNullable(sweeps.get(entry.id())).filter(_ -> isGrouped);
+        return Optional.ofNullable(sweeps.get(entry.id()));
     }
 
     private String parameter(String name) {
@@ -151,7 +192,10 @@ public class JobsPage {
 
     private JobList search() {
         try {
-            return all.search(parameter("q"), request.getRemoteUser(), view);
+            JobList list = parameter("q").contains("args")
+                    ? all.withNotes(console.get(JobTracker.class).notes())
+                    : all;
+            return list.search(parameter("q"), request.getRemoteUser(), view);
         } catch (IllegalArgumentException e) {
             fault = e.getMessage().replaceFirst("(?<![.?])$", ".");
             return new JobList(all.time(), List.of(), all.unlisted(), period);
@@ -185,7 +229,8 @@ public class JobsPage {
     private String link(String search, String state, String sort, JobPeriod period, int page) {
         String query = Stream.of(
                         "q=" + URLEncoder.encode(search, StandardCharsets.UTF_8),
-                        "sweep=" + URLEncoder.encode(getSweepId(), StandardCharsets.UTF_8),
+                        "sweep=" + encode(getSweepId()),
+                        open != null && showsEarlier ? ALL_ATTEMPTS : "attempts=",
                         "state=" + state,
                         "sort=" + sort,
                         "period=" + (period == JobPeriod.DAY ? "" : period.key()),
@@ -201,6 +246,7 @@ public class JobsPage {
      * @param release the reservation that the reader may release; null for none
      * @param command kills a job that only Slurm knows, which has no page; otherwise empty
      * @param sweep null unless the row stands for all jobs of this sweep
+     * @param attempt null unless it's on a sweep's page
      */
     public record Row(
             JobEntry entry,
@@ -212,23 +258,33 @@ public class JobsPage {
             String placeHint,
             @Nullable Place release,
             String command,
-            @Nullable ShownSweep sweep) {}
+            @Nullable ShownSweep sweep,
+            @Nullable Attempt attempt) {}
 
     /**
      * A sweep, and how the reader can cancel its queued jobs.
      *
+     * @param parameters their names; empty unless the reader may see them
+     * @param offline names the nodes whose jobs are unknown; empty for none
      * @param here those on this node
      * @param command for those on other nodes; empty if there are none
      */
-    public record ShownSweep(SweepRow row, String link, List<JobStatus> here, String command, Instant now) {
+    public record ShownSweep(
+            SweepRow row,
+            String link,
+            String submitted,
+            String parameters,
+            List<SweepTable.Finding> findings,
+            String offline,
+            List<JobStatus> here,
+            String command,
+            Instant now) {
         public String elapsed() {
-            return row.elapsed(now);
+            return row.elapsed(now).map(JobCells::duration).orElse("");
         }
 
-        /** The counts of its jobs, with the time left if that can be estimated. */
         public String progress() {
-            String timeLeft = row.timeLeft(now);
-            return timeLeft.isEmpty() ? row.counts() : row.counts() + " · " + timeLeft;
+            return row.progress(now);
         }
 
         public String describeHere() {
@@ -238,39 +294,75 @@ public class JobsPage {
     }
 
     private ShownSweep shown(SweepRow sweep) {
+        SweepTable table = new SweepTable(sweep, settings);
         return new ShownSweep(
                 sweep,
-                "jobs?sweep=" + URLEncoder.encode(sweep.id(), StandardCharsets.UTF_8)
-                        + (period == JobPeriod.DAY ? "" : "&period=" + period.key()),
+                "jobs?sweep=" + encode(sweep.shortId()),
+                clock(sweep.submitted()),
+                table.names(),
+                table.findings(),
+                sweep.describeOffline(view),
                 sweep.queued().stream().filter(killing::canCancel).toList(),
-                SweepRow.killCommand(
-                        sweep.queued().stream().filter(killing::needsCommand).toList()),
+                sweep.queued().stream().anyMatch(killing::needsCommand) ? sweep.cancelCommand() : "",
                 all.time());
+    }
+
+    /** A query can have slashes, and an ID is easier to recognize with them. */
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("%2F", "/");
+    }
+
+    private String clock(Instant time) {
+        return String.valueOf(zone.localise(Quantity.time(time)));
     }
 
     /** Null unless the page lists the jobs of one sweep. */
     public @Nullable ShownSweep getSweep() {
-        return open == null ? null : shown(open);
+        return openRow;
+    }
+
+    public @Nullable OpenSweep getGrid() {
+        return open;
     }
 
     public String getSweepId() {
-        return open == null ? "" : open.id();
+        return open == null ? "" : open.row().shortId();
     }
 
-    private Row row(JobEntry entry, ReaderZone zone) {
+    public boolean isShowingEarlier() {
+        return showsEarlier;
+    }
+
+    /** Shows or hides the attempts that a rerun has replaced. */
+    public String getEarlierLink() {
+        String link = link(getSearch(), state, order.text(), 1);
+        return showsEarlier ? link.replace("&" + ALL_ATTEMPTS, "") : link + "&" + ALL_ATTEMPTS;
+    }
+
+    /** The open sweep's page on the node where it was submitted; null if that is this one, or unknown. */
+    public @Nullable Link getOrigin() {
+        return Optional.ofNullable(open)
+                .flatMap(sweep -> GridOrigin.find(
+                        sweep.row().sweep().first().record().labels().sweep(), view))
+                .filter(node -> !node.self())
+                .flatMap(node -> NodeAccess.ownSite(node, NodeNotices.visit(console, request))
+                        .map(site -> new Link("", node.name(), site + "jobs?sweep=" + encode(getSweepId()), false)))
+                .orElse(null);
+    }
+
+    private Row row(JobEntry entry) {
         boolean isOwn = entry.isOf(request.getRemoteUser());
         boolean mayRelease =
                 entry.state() == State.RESERVED && (isOwn || request.isUserInRole(Role.OPERATOR.roleName()));
         Optional<SweepRow> sweep = sweepOf(entry);
-        Function<Instant, String> clock = time -> String.valueOf(zone.localise(Quantity.time(time)));
         boolean isPlainSuccess = JobTab.of(entry) == JobTab.SUCCEEDED
                 && entry.status() != null
                 && entry.status().findingsText().isEmpty();
         return new Row(
                 entry,
                 JobCells.of(entry, all.time()),
-                arguments.getOrDefault(entry.id(), ""),
-                isPlainSuccess ? entry.times(clock) : entry.describe(clock),
+                settings.of(entry).text(),
+                isPlainSuccess ? entry.times(this::clock) : entry.describe(this::clock),
                 "job-"
                         + sweep.map(each -> each.state() + " sweep")
                                 .orElse(
@@ -283,10 +375,41 @@ public class JobsPage {
                         : entry.link(),
                 entry.places().stream().map(Place::host).collect(Collectors.joining(", ")),
                 mayRelease ? entry.places().getFirst() : null,
-                SweepRow.killCommand(Stream.ofNullable(entry.status())
+                Optional.ofNullable(entry.status())
                         .filter(status -> killing.needsCommand(status) && !killing.isOffered(status))
-                        .toList()),
-                sweep.map(this::shown).orElse(null));
+                        .map(status ->
+                                "corelink kill " + ShellWord.of(status.job().shortId()))
+                        .orElse(""),
+                sweep.map(this::shown).orElse(null),
+                open == null ? null : attempt(entry, open));
+    }
+
+    /**
+     * What a row of a sweep's page has besides.
+     *
+     * @param values one for each column
+     * @param note why it has failed, is waiting or is unknown; may be empty
+     * @param original the job that it repeats; null for none
+     */
+    public record Attempt(
+            List<String> values,
+            String changes,
+            String note,
+            boolean isReplaced,
+            @Nullable Link original) {}
+
+    private Attempt attempt(JobEntry entry, OpenSweep sweep) {
+        JobStatus status = Objects.requireNonNull(entry.status());
+        boolean hasCause = JobTab.of(entry) == JobTab.FAILED || JobTab.of(entry) == JobTab.STOPPED;
+        return new Attempt(
+                sweep.table().values(entry),
+                settings.of(entry).changes(),
+                hasCause ? SweepRow.cause(status) : entry.group() == State.FINISHED ? "" : entry.describe(this::clock),
+                lookup.index().isReplaced(status),
+                lookup.index()
+                        .originalOf(entry.id())
+                        .map(part -> new Link("", part.shortId(), "jobs/" + encode(part.shortId()), false))
+                        .orElse(null));
     }
 
     public List<Row> getRows() {
@@ -402,10 +525,13 @@ public class JobsPage {
     }
 
     public List<String> getHints() {
-        return open != null || parameter("sweep").isEmpty()
-                ? found.hints()
-                : Stream.concat(Stream.of(UNKNOWN_SWEEP), found.hints().stream())
-                        .toList();
+        List<String> hints = new ArrayList<>(found.hints());
+        if (open != null) {
+            lookup.describeGaps(open.row().sweep(), all).ifPresent(hints::addFirst);
+        } else if (!parameter("sweep").isEmpty()) {
+            hints.addFirst(UNKNOWN_SWEEP);
+        }
+        return hints;
     }
 
     public String getFault() {

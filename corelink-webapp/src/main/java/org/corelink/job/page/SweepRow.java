@@ -11,34 +11,32 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
+import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
 import org.corelink.job.FailureCause;
 import org.corelink.job.JobFindings;
-import org.corelink.job.JobRecord;
 import org.corelink.job.JobState;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobStatus;
+import org.corelink.job.cluster.SweepIndex;
 import org.corelink.job.cluster.SweepName;
+import org.corelink.job.cluster.WholeSweep;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
+import org.corelink.job.list.JobList;
 import org.corelink.shared.text.ShellWord;
 
 /**
- * The jobs of one sweep, as one row of the Jobs tab.
+ * A sweep with its reruns, as one row of the Jobs tab and of {@code corelink jobs}. It counts the rows of {@code logs --all}.
  *
- * @param jobs oldest first
+ * @param attempts in the grid's order; never empty
+ * @param jobs the same without those that a rerun has {@linkplain SweepIndex#isReplaced replaced}
  */
-public record SweepRow(List<JobEntry> jobs) {
-    /** Two jobs are easier to read than their summary. */
-    private static final int MIN_JOBS = 3;
-
+public record SweepRow(WholeSweep sweep, List<JobEntry> attempts, List<JobEntry> jobs) {
     private static final int MIN_RESULTS = 3;
     private static final int MAX_REASONS = 3;
-
-    /** A command line takes arguments of 16 KiB. */
-    private static final int IDS_PER_ARGUMENT = 100;
 
     private static final List<JobTab> PROGRESS = List.of(
             JobTab.SUCCEEDED,
@@ -47,57 +45,92 @@ public record SweepRow(List<JobEntry> jobs) {
             JobTab.ENDED,
             JobTab.RUNNING,
             JobTab.STALLED,
+            JobTab.UNKNOWN,
             JobTab.QUEUED);
 
-    /** The sweep of each job that has one, by the ID of its row. */
-    static Map<String, SweepRow> find(List<JobEntry> entries) {
-        Map<String, SweepRow> sweeps = new HashMap<>();
-        entries.stream()
-                .filter(entry ->
-                        entry.status() != null && !first(entry).labels().sweep().isEmpty())
-                .sorted(Comparator.comparing(
-                        SweepRow::first,
-                        Comparator.comparing(JobRecord::submitted).thenComparingLong(JobRecord::number)))
-                .collect(Collectors.groupingBy(
-                        entry -> List.of(entry.user(), first(entry).labels().sweep())))
-                .values()
-                .stream()
-                .filter(jobs -> jobs.size() >= MIN_JOBS)
-                .map(SweepRow::new)
-                .forEach(sweep -> sweep.jobs.forEach(job -> sweeps.put(job.id(), sweep)));
-        return sweeps;
+    /** The rows of those sweeps that have a job in the list, which must have been {@linkplain SweepLookup#extend extended} by them. */
+    public static List<SweepRow> of(List<WholeSweep> sweeps, JobList list, SweepIndex index) {
+        Map<String, JobEntry> entries = new HashMap<>();
+        list.entries().forEach(entry -> entries.put(entry.id(), entry));
+        List<SweepRow> rows = new ArrayList<>();
+        for (WholeSweep sweep : sweeps) {
+            List<JobEntry> attempts = sweep.attempts().stream()
+                    .flatMap(part -> Stream.ofNullable(entries.get(part.id())))
+                    .toList();
+            List<JobEntry> jobs = attempts.stream()
+                    .filter(entry -> !index.isReplaced(Objects.requireNonNull(entry.status())))
+                    .toList();
+            if (!attempts.isEmpty()) {
+                rows.add(new SweepRow(sweep, attempts, jobs.isEmpty() ? attempts : jobs));
+            }
+        }
+        return rows;
+    }
+
+    /** Whether a search only says whose jobs it wants, so that sweeps stay folded. {@code found} are its matches. */
+    public static boolean isUnfiltered(String search, JobList found) {
+        String user = search.strip().replaceFirst("^user[:=]", "");
+        return search.isBlank()
+                || search.strip().equals("mine")
+                || found.entries().stream().allMatch(entry -> entry.isOf(user));
     }
 
     static boolean isAnyRunning(List<JobEntry> entries) {
         Map<String, Long> sizes = entries.stream()
-                .filter(entry ->
-                        entry.status() != null && !first(entry).labels().sweep().isEmpty())
-                .collect(Collectors.groupingBy(entry -> first(entry).labels().sweep(), Collectors.counting()));
+                .flatMap(entry -> Stream.ofNullable(entry.status()))
+                .collect(Collectors.groupingBy(status -> status.job().sweep(), Collectors.counting()));
         return entries.stream()
                 .filter(entry -> entry.status() != null && entry.state().isActive())
-                .anyMatch(entry -> sizes.getOrDefault(first(entry).labels().sweep(), 0L) >= MIN_JOBS);
+                .flatMap(entry -> Stream.ofNullable(
+                        Objects.requireNonNull(entry.status()).job().stored()))
+                .filter(stored -> !stored.sweep().isEmpty())
+                .anyMatch(stored -> !stored.rerunOf().isEmpty()
+                        || sizes.getOrDefault(stored.sweep(), 0L) >= WholeSweep.MIN_FOLDED_JOBS);
     }
 
-    private static JobRecord first(JobEntry entry) {
-        return Objects.requireNonNull(entry.status()).job().parts().getFirst().record();
-    }
-
+    /** Identifies the row. */
     public String id() {
-        return jobs.getFirst().id();
+        return sweep.first().id();
+    }
+
+    public String shortId() {
+        return sweep.first().shortId();
+    }
+
+    public String user() {
+        return jobs.getFirst().user();
     }
 
     public String name() {
         return SweepName.of(jobs.stream().map(JobEntry::name).toList());
     }
 
-    /** Selects its jobs, on the Jobs tab and in commands. */
     public String search() {
-        return "sweep:" + first(jobs.getFirst()).labels().sweep();
+        return sweep.search();
+    }
+
+    public Instant submitted() {
+        return sweep.first().record().submitted();
+    }
+
+    /** {@code "12 jobs"} or {@code "12 jobs, 3 reruns"}. */
+    public String describeSize() {
+        int reruns = sweep.attempts().size() - sweep.size();
+        return Quantity.count(sweep.size())
+                + (sweep.size() == 1 ? " job" : " jobs")
+                + (reruns == 0 ? "" : ", " + Quantity.count(reruns) + (reruns == 1 ? " rerun" : " reruns"));
     }
 
     /** The key of the state that matters most. */
     public String state() {
-        return Stream.of(JobTab.STALLED, JobTab.RUNNING, JobTab.QUEUED, JobTab.FAILED, JobTab.ENDED, JobTab.STOPPED)
+        return Stream.of(
+                        JobTab.STALLED,
+                        JobTab.RUNNING,
+                        JobTab.UNKNOWN,
+                        JobTab.QUEUED,
+                        JobTab.FAILED,
+                        JobTab.ENDED,
+                        JobTab.STOPPED)
                 .filter(tab -> tab.count(jobs) > 0)
                 .findFirst()
                 .orElse(JobTab.SUCCEEDED)
@@ -133,18 +166,53 @@ public record SweepRow(List<JobEntry> jobs) {
                 .collect(Collectors.joining(" · "));
     }
 
-    /** The time from its first start until now, or until its last end; empty before it starts. */
-    public String elapsed(Instant now) {
-        Optional<Instant> start = statuses()
-                .map(JobStatus::job)
-                .filter(Job::hasStarted)
-                .map(Job::start)
-                .min(Comparator.naturalOrder());
-        Instant end = statuses()
-                .map(status -> Objects.requireNonNullElse(status.end(), now))
+    /** The counts, with the time left if that can be estimated. */
+    public String progress(Instant now) {
+        String timeLeft = timeLeft(now);
+        return timeLeft.isEmpty() ? counts() : counts() + " · " + timeLeft;
+    }
+
+    /** The time from its first start until it was last known to go on; empty before it starts. */
+    public Optional<Duration> elapsed(Instant now) {
+        Instant last = statuses()
+                .map(status -> lastKnown(status, now))
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
-        return start.map(time -> JobCells.duration(Duration.between(time, end))).orElse("");
+        return attempts.stream()
+                .flatMap(entry -> entry.firstPart().stream())
+                .flatMap(part -> Stream.ofNullable(part.record().start()))
+                .min(Comparator.naturalOrder())
+                .map(start -> start.isAfter(last) ? Duration.ZERO : Duration.between(start, last));
+    }
+
+    private static Instant lastKnown(JobStatus status, Instant now) {
+        Instant lastOnline = status.job().parts().getFirst().lastOnline();
+        boolean isOffline = status.state() == JobState.UNKNOWN && lastOnline.isBefore(now);
+        return Objects.requireNonNullElse(status.end(), isOffline ? lastOnline : now);
+    }
+
+    /** Empty until all its jobs are over. */
+    public Optional<Instant> end() {
+        boolean isOver = statuses().allMatch(status -> status.state().isOver());
+        return statuses()
+                .filter(_ -> isOver)
+                .flatMap(status -> Stream.ofNullable(status.end()))
+                .max(Comparator.naturalOrder());
+    }
+
+    /** {@code "ws2 is offline."} if that is why jobs are unknown; otherwise empty. */
+    public String describeOffline(ClusterView view) {
+        return statuses()
+                .filter(status -> status.state() == JobState.UNKNOWN)
+                .map(status -> status.job().parts().getFirst())
+                .filter(part -> view.node(part.node()).filter(NodeView::isAlive).isEmpty())
+                .map(part -> part.host() + " is "
+                        + view.node(part.node())
+                                .map(node -> node.status().label())
+                                .orElse("no longer in the cluster") + ".")
+                .distinct()
+                .limit(MAX_REASONS)
+                .collect(Collectors.joining(" "));
     }
 
     /** {@code "about 40 min left"}, if its jobs go on as fast and on as many GPUs as now; empty without enough results or running jobs, or if one takes far longer than the others did. */
@@ -156,7 +224,7 @@ public record SweepRow(List<JobEntry> jobs) {
         List<JobStatus> running = statuses()
                 .filter(status -> status.job().hasStarted() && !status.state().isOver())
                 .toList();
-        if (succeeded.size() < MIN_RESULTS || running.isEmpty()) {
+        if (succeeded.size() < MIN_RESULTS || running.isEmpty() || JobTab.UNKNOWN.count(jobs) > 0) {
             return "";
         }
         long mean = Math.round(succeeded.stream()
@@ -183,7 +251,7 @@ public record SweepRow(List<JobEntry> jobs) {
 
     /** Prints the last line of each job. */
     public String resultsCommand() {
-        return "corelink logs --all --tail 1 " + search();
+        return "corelink logs --all --tail 1 " + ShellWord.of(search());
     }
 
     /** Why some of its jobs failed, such as {@code "out of GPU memory"}. */
@@ -218,7 +286,7 @@ public record SweepRow(List<JobEntry> jobs) {
                 .strip();
     }
 
-    private static String cause(JobStatus status) {
+    static String cause(JobStatus status) {
         return status.failureCause()
                 .map(FailureCause::describe)
                 .or(() -> status.hiddenCrash().map(JobFindings.Crash::describe))
@@ -240,29 +308,26 @@ public record SweepRow(List<JobEntry> jobs) {
         return hosts.size() <= 2 ? String.join(",", hosts) : hosts.size() + " nodes";
     }
 
-    /** How many GPUs it has now; a dash if none of its jobs is running. */
-    public String gpusText() {
-        long count = statuses()
-                .filter(status -> !status.state().isOver())
+    /** How many GPUs it's known to have now. */
+    public long gpus() {
+        return statuses()
+                .filter(status -> !status.state().isOver() && status.state() != JobState.UNKNOWN)
                 .flatMap(status -> status.job().gpus().stream())
                 .map(Job.JobGpu::key)
                 .distinct()
                 .count();
-        return count == 0 ? "–" : Long.toString(count);
+    }
+
+    public String gpusText() {
+        return gpus() == 0 ? "–" : Long.toString(gpus());
     }
 
     List<JobStatus> queued() {
         return statuses().filter(status -> status.state() == JobState.QUEUED).toList();
     }
 
-    /** The command that stops these jobs from any node; empty without jobs. */
-    static String killCommand(List<JobStatus> jobs) {
-        return jobs.isEmpty()
-                ? ""
-                : jobs.stream()
-                        .map(status -> status.job().shortId())
-                        .gather(Gatherers.windowFixed(IDS_PER_ARGUMENT))
-                        .map(ids -> ShellWord.of(String.join(",", ids)))
-                        .collect(Collectors.joining(" ", "corelink kill ", ""));
+    /** Cancels its queued jobs from any node. */
+    String cancelCommand() {
+        return "corelink kill queued " + ShellWord.of(search());
     }
 }

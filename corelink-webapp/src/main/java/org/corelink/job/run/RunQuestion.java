@@ -254,11 +254,16 @@ record RunQuestion(
 
     /** The same for a further job of a batch, without reading its process again. */
     RunRequest toRequestLike(RunRequest first) {
-        return toRequest(first.process(), first.user(), first.command().directory(), Objects.requireNonNull(arguments), null);
+        return toRequest(
+                first.process(), first.user(), first.command().directory(), Objects.requireNonNull(arguments), null);
     }
 
     private RunRequest toRequest(
-            RunningProcess process, String user, String directory, List<String> words, @Nullable RunningProcess wrapper) {
+            RunningProcess process,
+            String user,
+            String directory,
+            List<String> words,
+            @Nullable RunningProcess wrapper) {
         String script =
                 words.isEmpty() ? RunRequest.SHELL : PrintableText.clean(JobName.of(words), Reservation.MAX_PURPOSE);
         return new RunRequest(

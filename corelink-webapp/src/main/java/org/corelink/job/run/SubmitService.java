@@ -363,10 +363,9 @@ record SubmitService(
         ReservationNotes notes = messages.notes(job.question.zone(), admission.mayView(job.request));
         boolean isOfGrid = SweepIds.isOfGrid(job.sweep);
         Duration limit = record.labels().options().timeLimit();
-        // One command takes a limited number of IDs.
         String edit = isOfGrid
-                ? "corelink jobs -q queued node:" + messages.self().name() + " sweep:" + job.sweep
-                        + " | xargs -rn 20 corelink edit"
+                ? "corelink edit queued node:" + messages.self().name() + " sweep:" + messages.id(firstOfSweep(job))
+                        + "+"
                 : "corelink edit " + messages.id(number);
         String note = notes.waiting(record.findings().waiting(), limit, edit);
         if (note.isEmpty()) {
@@ -374,6 +373,13 @@ record SubmitService(
             note = notes.warning(job.request.user(), limit, gpus);
         }
         say(connection, List.of(note));
+    }
+
+    private long firstOfSweep(Submission job) {
+        return records.select(other -> other.labels().sweep().equals(job.sweep)).stream()
+                .mapToLong(JobRecord::number)
+                .min()
+                .orElse(0);
     }
 
     private boolean isQueued(long number) {

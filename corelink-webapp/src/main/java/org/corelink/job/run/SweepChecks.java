@@ -1,10 +1,13 @@
 package org.corelink.job.run;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
+import org.corelink.job.cluster.GridOrigin;
 import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.queue.NodeQueue;
@@ -31,7 +34,15 @@ record SweepChecks(QueueServer queue, Admission admission, SlurmListing slurm) {
             Admission.awaitStart(queue.messages::hasReadGpus);
             requireRoom(nodes(message, client), message.number("jobs"), RunQuestion.user(client));
         }
-        connection.send(slurm.isEngine() ? "slurm" : "ok");
+        List<String> lines = new ArrayList<>();
+        queue.messages
+                .view()
+                .get()
+                .self()
+                .ifPresent(self -> lines.add(
+                        "sweep " + GridOrigin.newId(self.id(), UUID.randomUUID().getLeastSignificantBits())));
+        lines.add(slurm.isEngine() ? "slurm" : "ok");
+        connection.send(String.join("\n", lines));
     }
 
     /** For each node that has a part of it. The only node of a sweep gets all of {@code --max-running}. */

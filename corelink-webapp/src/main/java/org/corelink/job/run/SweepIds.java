@@ -1,6 +1,5 @@
 package org.corelink.job.run;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -16,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.JobPart;
+import org.corelink.job.cluster.SweepIndex;
 import org.corelink.job.local.JobName;
 import org.corelink.job.local.RunRequest;
 import org.corelink.shared.Impure;
@@ -75,7 +75,8 @@ public final class SweepIds {
                         // The server may have restarted during the loop.
                         ? find(user, now.minus(GAP), part -> isContinuedBy(part.record(), directory, script, now))
                         : Optional.empty())
-                .orElseGet(() -> original.isEmpty() ? shorten(UUID.randomUUID()) : ofRerun(user, original, now));
+                .orElseGet(() ->
+                        original.isEmpty() ? SweepIndex.shorten(UUID.randomUUID()) : ofRerun(user, original, now));
         open.put(key, new LastSubmission(id, now));
         return id;
     }
@@ -83,8 +84,7 @@ public final class SweepIds {
     /** The first derived ID that no earlier call of {@code rerun} has used. */
     private String ofRerun(String user, String original, Instant now) {
         return IntStream.iterate(0, round -> round + 1)
-                .mapToObj(round ->
-                        shorten(UUID.nameUUIDFromBytes((original + "/" + round).getBytes(StandardCharsets.UTF_8))))
+                .mapToObj(round -> SweepIndex.rerunId(original, round))
                 .filter(id -> records
                         .apply(
                                 Instant.MIN,
@@ -138,10 +138,5 @@ public final class SweepIds {
 
     private static boolean isRecent(Instant time, Instant now) {
         return Duration.between(time, now).abs().compareTo(GAP) <= 0;
-    }
-
-    /** It starts with a letter, so no search takes it for a job's number. */
-    private static String shorten(UUID id) {
-        return "s" + Long.toString(id.getLeastSignificantBits() & 0xF_FFFF_FFFFL, Character.MAX_RADIX);
     }
 }

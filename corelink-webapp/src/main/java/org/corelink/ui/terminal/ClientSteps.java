@@ -124,9 +124,9 @@ public final class ClientSteps {
                         isJson ? "json" : "text"));
     }
 
-    /** Tells {@code lib/log-table} a job's {@code label}, its {@code file} on this node, or that it's a {@code single} one. */
-    public ClientSteps addToLogTable(String kind, String key, String value) {
-        return add("log-job", Stream.of(kind, key, value));
+    /** Tells {@code lib/log-table} a job's {@code label}, its {@code file} on this node with the start and end of its section, or that it's a {@code single} one. */
+    public ClientSteps addToLogTable(String kind, String key, String... values) {
+        return add("log-job", Stream.concat(Stream.of(kind, key), Stream.of(values)));
     }
 
     /** The table includes this node's {@code own} jobs, or the {@code singles}. */

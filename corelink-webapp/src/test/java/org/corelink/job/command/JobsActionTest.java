@@ -165,9 +165,13 @@ class JobsActionTest {
         assertThat(reply("anna", false, "failed").error().strip())
                 .hasLineCount(1)
                 .contains("job IDs and 1 older match", "--long");
-        assertThat(reply("anna", false, "failed", "--json").error()
-                        + reply("anna", false, "failed", "--long").error())
-                .isEmpty();
+        assertThat(reply("anna", false, "failed", "--long").error()).contains("leaves out 1 of your jobs", "--all");
+        assertThat(reply("anna", false, "failed", "--json").error()).isEmpty();
+        for (String others : List.of("failed --long --all", "failed -q --since=2d", "running -q")) {
+            assertThat(reply("anna", false, others.split(" ", -1)).error())
+                    .as(others)
+                    .doesNotContain("--all");
+        }
         assertThat(jobs("anna", false, "--long", "failed")).startsWith("ID ").contains("\nws1/2 ", "\nws1/3 ");
         assertThat(jobs("anna", false, "--long", "2")).contains("Command ");
         assertThat(jobs("anna", false, "-q", "failed").lines()).containsExactly("ws1/3", "ws1/2");

@@ -2,10 +2,11 @@ package org.corelink.job.list;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
-import org.corelink.job.JobRecord;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JobArgumentsTest {
     @ParameterizedTest
@@ -19,9 +20,16 @@ class JobArgumentsTest {
         t.py --token secret       | t.py --token secret       | ;
         """)
     void showsOnlyWhatDiffers(String one, String other, String expected) {
-        assertThat(JobArguments.differing(Stream.of(one, other)
-                        .map(line -> new JobRecord.JobCommand(line, "/", ""))
-                        .toList()))
-                .containsExactly(expected.split(";", -1));
+        assertThat(JobArguments.differing(List.of(one, other))).containsExactly(expected.split(";", -1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"t.py %s --seed %d", "t.py --config %s/%d.yaml", "t.py --json=%s%d%1$s"})
+    void commandsThatOnlyDifferLateStayDifferentAndShort(String format) {
+        List<String> lines = IntStream.range(0, 3)
+                .mapToObj(seed -> format.formatted("x".repeat(5_000), seed))
+                .toList();
+
+        assertThat(JobArguments.differing(lines)).doesNotHaveDuplicates().allMatch(text -> text.length() <= 60);
     }
 }

@@ -2,12 +2,10 @@ package org.corelink.job.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
@@ -24,13 +22,17 @@ import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.cluster.SweepIndex;
 import org.corelink.job.cluster.SweepName;
+import org.corelink.job.cluster.WholeSweep;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.node.usage.ExitReason;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SweepRowTest {
     private static final Instant NOW = Instant.parse("2026-12-21T12:00:00Z");
@@ -63,20 +65,26 @@ class SweepRowTest {
     }
 
     private List<SweepRow> sweeps() {
-        return SweepRow.find(search("")).entrySet().stream()
-                .filter(entry -> entry.getKey().equals(entry.getValue().id()))
-                .map(Map.Entry::getValue)
+        JobList list = list("");
+        SweepIndex index = list.sweeps();
+        List<WholeSweep> sweeps = list.entries().stream()
+                .flatMap(entry -> index.sweepOf(entry.id()).stream())
+                .filter(WholeSweep::isFolded)
+                .distinct()
                 .toList();
+        return SweepRow.of(sweeps, list, index);
     }
 
     private List<JobEntry> search(String text) {
+        return list(text).entries();
+    }
+
+    private JobList list(String text) {
         JobTracker tracker = new JobTracker();
         ClusterView view = Views.view(1, Views.node("ws1", 50));
         tracker.replicas().useOwn(NODE, "ws1", records);
         var _ = tracker.look(view, new Moment(NOW, 0));
-        return JobList.of(tracker, JobPeriod.HOUR, view, NOW)
-                .search(text, null, view)
-                .entries();
+        return JobList.of(tracker, JobPeriod.HOUR, view, NOW).search(text, null, view);
     }
 
     @Test
@@ -104,7 +112,7 @@ class SweepRowTest {
         assertThat(sweep.causes())
                 .allSatisfy(cause -> assertThat(search(sweep.search() + " " + cause.search()))
                         .hasSize((int) cause.count()));
-        assertThat(SweepRow.killCommand(sweep.queued())).isEqualTo("corelink kill ws1/1");
+        assertThat(sweep.cancelCommand()).isEqualTo("corelink kill queued sweep:ws1/1+");
     }
 
     @Test
@@ -135,7 +143,7 @@ class SweepRowTest {
         addTimed(400, 100);
 
         assertThat(sweeps().getFirst().timeLeft(NOW)).isEqualTo("about 14 min left");
-        assertThat(sweeps().getFirst().elapsed(NOW)).isEqualTo("10 min");
+        assertThat(sweeps().getFirst().elapsed(NOW)).contains(Duration.ofMinutes(10));
         assertThat(sweeps().getFirst().timeLeft(NOW.plusSeconds(600)))
                 .as("with a job that takes twice as long")
                 .isEmpty();
@@ -180,17 +188,20 @@ class SweepRowTest {
                 .containsExactlyInAnyOrder("train.py", "alpha and 2 more", "go-* and 1 more");
     }
 
-    @Test
-    void commandForAFullQueueFitsACommandLine() {
-        addQueued("anna", Collections.nCopies(2_000, "job").toArray(String[]::new));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        lr=1 seed=2                    | lr=3 seed=4          | lr;seed     | 1;2
+        options=--lr 1 --batch=2 s=1   | options=--amp s=2    | options;s   | --lr 1 --batch=2;1
+        o=a=1 b=2 seed=1               | o=c=3 seed=2         | o;seed      | a=1 b=2;1
+        o=x seed=5 seed=1              | o=y seed=2           | o;seed      | x;5 seed=1
+        model.lr=<b>1</b>              | model.lr=2           | model.lr    | <b>1</b>
+        --seed 1 lr=2                  | --seed 2 lr=3        | ''          | ''
+        """)
+    void parametersAreTheNamesThatAllJobsHave(String one, String other, String names, String values) {
+        SweepParameters parameters = SweepParameters.of(List.of(one, other));
 
-        List<String> words =
-                List.of(SweepRow.killCommand(sweeps().getFirst().queued()).split(" ", -1));
-
-        assertThat(words).startsWith("corelink", "kill").hasSize(22).allMatch(word -> word.length() < 16_384);
-        assertThat(words.stream().skip(2).flatMap(word -> Stream.of(word.split(",", -1))))
-                .containsExactlyInAnyOrderElementsOf(IntStream.rangeClosed(1, 2_000)
-                        .mapToObj(number -> "ws1/" + number)
-                        .toList());
+        assertThat(String.join(";", parameters.names())).isEqualTo(names);
+        assertThat(String.join(";", parameters.values(one))).isEqualTo(values);
+        assertThat(parameters.values("")).hasSameSizeAs(parameters.names()).allMatch(String::isEmpty);
     }
 }
