@@ -93,6 +93,11 @@ class SweepCommandsIT extends SharedQueueHost {
         assertThat(node.as("0", "corelink jobs --json" + whole)).contains("\"settings\":\"n=2 +SIZE=2");
         assertThat(node.as("0", "corelink jobs -q -succeeded" + whole)).contains("write state:succeeded");
         assertThat(node.as(ANNA, "corelink rerun --yes failed" + whole)).endsWith("\n1");
+        assertThat(node.as(ANNA, "corelink logs " + fixed)).contains("corelink logs --all " + fixed);
+        assertThat(node.as(ANNA, "corelink logs " + ids.getFirst())).isEqualTo("1 1\n0");
+        assertThat(node.as(ANNA, "corelink rerun " + fixed + " --arg --batch 1"))
+                .contains("Write --args")
+                .endsWith("\n2");
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.regex.Pattern;
 import org.corelink.job.JobRecord;
+import org.corelink.shared.PrintableText;
 
 /**
  * What {@code lib/job-note} has noted of one user's submissions. It stands in for what other nodes keep to themselves. The user can write
@@ -20,6 +21,7 @@ public final class JobNotes {
 
     private static final Pattern TIME = Pattern.compile("[0-9]{1,11}");
     private static final int FIELDS = 5;
+    private static final int MAX_TEXT = 100_000;
     private static final String RERUN = "rerun";
 
     /** What a note costs besides its texts. */
@@ -54,11 +56,15 @@ public final class JobNotes {
             Instant time = Instant.ofEpochSecond(Long.parseLong(fields[0]));
             Note known = byId.get(fields[1]);
             if (fields.length == FIELDS) {
-                put(fields[1], new Note(time, fields[2], fields[3], fields[4], false));
+                put(fields[1], new Note(time, printable(fields[2]), printable(fields[3]), printable(fields[4]), false));
             } else if (fields[2].equals(RERUN) && known != null && known.time.equals(time)) {
                 put(fields[1], new Note(time, known.directory, known.settings, known.line, true));
             }
         }
+    }
+
+    private static String printable(String text) {
+        return PrintableText.isPrintable(text, MAX_TEXT) ? text : PrintableText.clean(text, MAX_TEXT);
     }
 
     private void put(String id, Note note) {

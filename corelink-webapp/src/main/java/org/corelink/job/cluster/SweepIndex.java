@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobState;
@@ -31,8 +30,8 @@ public final class SweepIndex {
     /** Another node's records can have links that go in a circle. */
     private static final int MAX_LINKS = 1_000;
 
-    /** For how many calls of {@code rerun} on one sweep the derived IDs are tried. */
-    private static final int MAX_ROUNDS = 32;
+    /** The search for a sweep's derived IDs ends after so many in a row without a record. */
+    private static final int MAX_UNUSED_ROUNDS = 6;
 
     private static final Duration CLOCK_OFFSET = Duration.ofMinutes(1);
 
@@ -110,7 +109,7 @@ public final class SweepIndex {
 
     private Key findKey(JobPart part) {
         JobPart first = firstAttempt(part);
-        for (int round = 0; round < MAX_ROUNDS && !stored(first).rerunOf().isEmpty(); round++) {
+        for (int link = 0; link < MAX_LINKS && !stored(first).rerunOf().isEmpty(); link++) {
             JobPart earlier = continued
                     .computeIfAbsent(first.record().labels().user(), this::deriveIds)
                     .get(stored(first).sweep());
@@ -125,15 +124,21 @@ public final class SweepIndex {
     }
 
     private Map<String, JobPart> deriveIds(String user) {
-        Set<String> seen = new HashSet<>(Set.of(""));
+        Map<String, JobPart> bySweep = new HashMap<>();
+        parts.values().stream()
+                .filter(part -> part.record().labels().user().equals(user)
+                        && !stored(part).sweep().isEmpty())
+                .forEach(part -> bySweep.putIfAbsent(stored(part).sweep(), part));
         Map<String, JobPart> derived = new HashMap<>();
-        for (JobPart part : parts.values()) {
-            if (part.record().labels().user().equals(user)
-                    && seen.add(stored(part).sweep())) {
-                IntStream.range(0, MAX_ROUNDS)
-                        .forEach(round -> derived.put(rerunId(stored(part).sweep(), round), part));
+        bySweep.forEach((sweep, part) -> {
+            for (int round = 0, last = MAX_UNUSED_ROUNDS; round < last; round++) {
+                String id = rerunId(sweep, round);
+                if (bySweep.containsKey(id)) {
+                    derived.put(id, part);
+                    last = round + 1 + MAX_UNUSED_ROUNDS;
+                }
             }
-        }
+        });
         return derived;
     }
 

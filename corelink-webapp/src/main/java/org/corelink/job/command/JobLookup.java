@@ -613,6 +613,12 @@ public record JobLookup(
     /** For a search without a match: how to search for arguments or several names, with a leading space; empty unless the words are such. */
     String adviceOnNames(List<String> words) {
         List<String> names = split(words);
+        Optional<String> sweep = names.stream()
+                .filter(name -> name.matches("[^/:=]++/[0-9]++\\+"))
+                .findFirst();
+        if (sweep.isPresent()) {
+            return " For a sweep, write " + ShellWord.of("sweep:" + sweep.get());
+        }
         if (names.size() == 1
                 && !tracker.records(
                                 now.minus(JobPeriod.DAY.length()),

@@ -35,6 +35,7 @@ import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
 import org.corelink.job.list.JobPeriod;
+import org.corelink.job.list.SweepLookup;
 import org.corelink.job.page.SweepRow;
 import org.corelink.job.reservation.NodeNames;
 import org.corelink.job.run.StrandedJobs;
@@ -250,7 +251,8 @@ public record JobsAction(
         }
         if (options.form() == Form.TERMINAL) {
             JobList sorted = list.withActiveFirst();
-            SweepFolds folds = new SweepFolds(jobs, sorted, all, SweepRow.isUnfiltered(search, list), terminal);
+            SweepFolds folds =
+                    new SweepFolds(jobs, jobs.sweeps(), sorted, all, SweepRow.isUnfiltered(search, list), terminal);
             return String.join("\n", options.lines(sorted, search, folds));
         }
         return String.join(
@@ -402,13 +404,14 @@ public record JobsAction(
         Map<Boolean, List<JobPart>> failed = results.stream()
                 .collect(Collectors.partitioningBy(part -> result(part).state() == JobState.FAILED));
         Set<JobRecord> shown = Collections.newSetFromMap(new IdentityHashMap<>());
-        SweepIndex sweeps = jobs.sweeps().index();
+        SweepLookup sweeps = jobs.sweeps();
         boolean hasMore = false;
         for (List<JobPart> some : failed.values()) {
             Set<WholeSweep> seen = new HashSet<>();
             List<JobPart> newest = some.stream()
                     .sorted(Comparator.comparing(part -> result(part).time(), Comparator.reverseOrder()))
-                    .filter(part -> sweeps.sweepOf(part.id())
+                    .filter(part -> sweeps.index()
+                            .sweepOf(part.id())
                             .filter(WholeSweep::isFolded)
                             .map(seen::add)
                             .orElse(true))
@@ -429,7 +432,7 @@ public record JobsAction(
                         || entry.isOf(user))
                 .search("", user, jobs.view())
                 .withActiveFirst();
-        SweepFolds folds = new SweepFolds(jobs, list, list, true, terminal);
+        SweepFolds folds = new SweepFolds(jobs, sweeps, list, list, true, terminal);
         JobList folded = folds.fold(list);
         Map<String, Integer> queued = new HashMap<>();
         Map<JobEntry.State, Integer> unrecorded = new EnumMap<>(JobEntry.State.class);

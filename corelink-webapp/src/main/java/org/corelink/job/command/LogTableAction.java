@@ -22,6 +22,7 @@ import org.corelink.job.cluster.SweepIndex;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
+import org.corelink.job.list.JobSettings;
 import org.corelink.job.reservation.NodeNames;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
@@ -110,7 +111,7 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         ClientSteps steps = new ClientSteps();
         jobs.noteOnMissingArguments(entries).ifPresent(steps::warn);
         notes.forEach(steps::warn);
-        List<String> labels = labels(entries, jobs.settings(all, sweeps).texts(entries));
+        List<String> labels = labels(entries, jobs.settings(all, sweeps));
         for (int index = 0; index < entries.size(); index++) {
             steps.addToLogTable("label", key(JobLookup.ids(entries.get(index)).getFirst()), labels.get(index));
         }
@@ -226,9 +227,9 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         }
     }
 
-    private List<String> labels(List<JobEntry> entries, Map<String, String> differing) {
+    private List<String> labels(List<JobEntry> entries, JobSettings known) {
         boolean namesDiffer = entries.stream().map(JobEntry::name).distinct().count() > 1;
-        Function<JobEntry, String> settings = entry -> differing.getOrDefault(entry.id(), "");
+        Function<JobEntry, String> settings = entry -> known.of(entry).text();
         if (arguments.has(CommandSyntax.JSON)) {
             return entries.stream()
                     .map(entry -> JsonFields.toText(
@@ -240,7 +241,8 @@ record LogTableAction(JobLookup jobs, CommandArguments arguments) {
         }
         List<Function<JobEntry, String>> columns = new ArrayList<>();
         columns.add(entry -> entry.facts().shortId());
-        if (namesDiffer && entries.stream().map(settings).anyMatch(String::isEmpty)) {
+        if (namesDiffer
+                && entries.stream().anyMatch(entry -> known.of(entry).base().isEmpty())) {
             columns.add(JobEntry::name);
         }
         columns.add(settings);

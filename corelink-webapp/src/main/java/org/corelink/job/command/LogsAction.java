@@ -23,6 +23,7 @@ import org.corelink.job.slurm.SlurmLookup;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
+import org.corelink.shared.text.ShellWord;
 import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.CommandArguments;
 import org.corelink.ui.terminal.CommandException;
@@ -104,6 +105,10 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
                 && record.result().cause() == JobResult.Cause.CANCELLED) {
             steps.warn(jobs.name(id) + " was cancelled while it was queued.");
         }
+        if (since.isEmpty() && isShared(id, log)) {
+            steps.warn("Note: Other jobs have also written to this log. For this job's part: corelink logs --all "
+                    + ShellWord.of(jobs.name(id, record)));
+        }
         if (!record.isOver()) {
             // At its end, the log gets them.
             record.findings().conflicts().forEach(conflict -> steps.warn(conflict.warning()));
@@ -114,6 +119,19 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
                         Optional.ofNullable(processes.get().get(id.number()))
                                 .filter(_ -> arguments.has(JobSyntax.FOLLOW)))
                 .reply();
+    }
+
+    private boolean isShared(JobId id, String log) {
+        return !log.equals("/dev/null")
+                && jobs
+                        .tracker()
+                        .records(
+                                Instant.MIN,
+                                part -> part.record().start() != null
+                                        && part.record().command() != null
+                                        && part.record().command().log().equals(log))
+                        .stream()
+                        .anyMatch(part -> !JobId.of(part).equals(id));
     }
 
     /** Empty unless the job's node is offline, and this one has its log. */

@@ -108,7 +108,8 @@ public record RerunAction(JobLookup jobs, CommandArguments arguments, ClientTerm
             throw new CommandException(
                     CommandException.FAILED,
                     "None of your jobs matches this search, because a time limit doesn't count as a failure. To rerun"
-                            + " those jobs: corelink rerun " + ShellWord.of(timedOut));
+                            + " those jobs, add a longer --time to this: corelink rerun "
+                            + ShellWord.of(timedOut));
         }
         if (count == 0) {
             throw new CommandException(

@@ -52,6 +52,15 @@ record RerunChange(List<String> options) {
                         .flatMapToInt(String::chars)
                         .noneMatch(letter -> Character.isISOControl(letter) || letter == '\uFFFD'),
                 "A change must be UTF-8 text without control characters. Submit the job with corelink run -d.");
+        boolean endsWithOption = given.values(ARG).stream()
+                .reduce((_, last) -> last)
+                .filter(last -> last.startsWith("-"))
+                .isPresent();
+        require(
+                !endsWithOption
+                        || given.words().size() < 2
+                        || !given.words().getLast().matches("[0-9]++"),
+                "--arg only takes one word, so the number after it would be another job. Write --args.");
         require(
                 given.get(GPUS).orElse("1").matches("[1-9][0-9]{0,2}"),
                 "--gpus takes a number of GPUs, such as --gpus 2.");

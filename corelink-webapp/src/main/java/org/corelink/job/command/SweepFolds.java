@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.corelink.job.cluster.WholeSweep;
 import org.corelink.job.list.JobCells;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
@@ -38,14 +39,14 @@ final class SweepFolds {
     }
 
     /** {@code all} is the list before the search. */
-    SweepFolds(JobLookup jobs, JobList shown, JobList all, boolean isFolded, ClientTerminal terminal) {
-        SweepLookup sweeps = jobs.sweeps();
-        JobList whole = sweeps.extend(all, isFolded ? sweeps.folded(shown) : List.of());
+    SweepFolds(
+            JobLookup jobs, SweepLookup sweeps, JobList shown, JobList all, boolean isFolded, ClientTerminal terminal) {
+        List<WholeSweep> folded = isFolded ? sweeps.folded(shown) : List.of();
+        JobList whole = sweeps.extend(all, folded);
         JobSettings settings = jobs.settings(whole, sweeps.index());
         arguments = settings.texts(shown.entries());
         TerminalTime time = new TerminalTime(all.time(), terminal.zone());
-        for (SweepRow sweep :
-                isFolded ? SweepRow.of(sweeps.folded(shown), whole, sweeps.index()) : List.<SweepRow>of()) {
+        for (SweepRow sweep : SweepRow.of(folded, whole, sweeps.index())) {
             Fold fold = describe(sweep, settings, jobs, time);
             sweep.attempts().forEach(entry -> folds.put(entry.id(), fold));
         }

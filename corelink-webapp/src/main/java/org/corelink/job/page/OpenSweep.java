@@ -19,7 +19,7 @@ public final class OpenSweep {
         columns = table.columns("Arguments");
         hasChanges = row.attempts().stream()
                 .anyMatch(job -> !settings.of(job).changes().isEmpty());
-        hasNames = columns.isEmpty()
+        hasNames = table.names().isEmpty()
                 && row.attempts().stream().map(JobEntry::name).distinct().count() > 1;
         lacksSettings = row.attempts().stream().anyMatch(settings::isMissing);
     }
@@ -41,7 +41,7 @@ public final class OpenSweep {
         return hasChanges;
     }
 
-    /** Whether only their names tell its jobs apart. */
+    /** Whether its jobs have different names, and no parameters. */
     public boolean isNamed() {
         return hasNames;
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobSettings;
 
@@ -90,7 +91,7 @@ public final class SweepTable {
 
     /**
      * The values with which several jobs have failed, and none has succeeded. A rerun with changes says nothing about its values. If nothing has
-     * succeeded, the cause is likely another one. A value whose failures another one explains is left out. Unknown settings could hide a success.
+     * succeeded, the cause is likely another one. A value is left out if another one explains its failures, or if reruns have made up for them all. Unknown settings could hide a success.
      */
     List<Finding> findings() {
         Map<String, List<JobEntry>> bySetting = new LinkedHashMap<>();
@@ -103,13 +104,17 @@ public final class SweepTable {
             return List.of();
         }
         for (JobEntry job : results) {
-            Iterator<String> values = values(job).iterator();
-            parameters
-                    .names()
-                    .forEach(name -> bySetting
-                            .computeIfAbsent(name + "=" + values.next(), _ -> new ArrayList<>())
+            settingsOf(job)
+                    .forEach(setting -> bySetting
+                            .computeIfAbsent(setting, _ -> new ArrayList<>())
                             .add(job));
         }
+        bySetting
+                .keySet()
+                .retainAll(sweep.jobs().stream()
+                        .filter(job -> JobTab.of(job) != JobTab.SUCCEEDED)
+                        .flatMap(this::settingsOf)
+                        .collect(Collectors.toSet()));
         Set<String> explained = new HashSet<>();
         return bySetting.entrySet().stream()
                 .filter(each -> each.getValue().size() > 1 && JobTab.SUCCEEDED.count(each.getValue()) == 0)
@@ -117,6 +122,12 @@ public final class SweepTable {
                 .flatMap(each -> describe(each.getKey(), each.getValue(), explained).stream())
                 .limit(MAX_FINDINGS)
                 .toList();
+    }
+
+    private Stream<String> settingsOf(JobEntry job) {
+        List<String> values = values(job);
+        return IntStream.range(0, parameters.names().size())
+                .mapToObj(index -> parameters.names().get(index) + "=" + values.get(index));
     }
 
     /** Adds the jobs to those that are explained. */
