@@ -64,7 +64,7 @@ public final class ClusterSetup {
     }
 
     private SetupPlan planFor(List<NodeFacts> facts) {
-        return new SetupPlan(facts, packages, options.command, options.replacesCa);
+        return new SetupPlan(facts, packages, options.command, options.replacesCa, options.queue);
     }
 
     /**
@@ -211,10 +211,8 @@ public final class ClusterSetup {
         // Without encryption, each node with these settings would send every alert.
         settings.copy(SettingsPlan.ALERTS);
         boolean isInStep = new SlurmSetup(nodes, terminal, options).apply(plan.nodes());
-        boolean usesSlurm = options.queue
-                .map(QueueEngine.SLURM::equals)
-                .orElse(plan.nodes().stream().anyMatch(NodeFacts::usesSlurm));
-        new SetupReport(nodes, plan, terminal, usesSlurm).print(states.get());
+
+        new SetupReport(nodes, plan, terminal).print(states.get());
         return isInStep;
     }
 

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.corelink.feature.terminal.SetupState;
 import org.corelink.gossip.Mode;
 import org.corelink.host.setup.Membership.Standing;
+import org.corelink.job.QueueEngine;
 
 /**
  * Decides what setup does on each node, and why it must not begin. It only depends on what the nodes look like now, so a second run continues
@@ -27,11 +28,18 @@ final class SetupPlan {
     private final List<NodeFacts> nodes;
     private final List<PackageFile> packages;
     private final String command;
+    private final boolean usesSlurm;
     private final Membership membership;
     private final Map<String, Standing> standings;
 
-    /** {@code command} is the admin's command line, to which advice appends. */
-    SetupPlan(List<NodeFacts> nodes, List<PackageFile> packages, String command, boolean replacesCa) {
+    /** {@code command} is the admin's command line, to which advice appends. {@code queue} is what {@code --queue} asks for. */
+    SetupPlan(
+            List<NodeFacts> nodes,
+            List<PackageFile> packages,
+            String command,
+            boolean replacesCa,
+            Optional<QueueEngine> queue) {
+        usesSlurm = queue.map(QueueEngine.SLURM::equals).orElse(nodes.stream().anyMatch(NodeFacts::usesSlurm));
         this.nodes = nodes;
         this.packages = packages;
         this.command = command;
@@ -55,8 +63,13 @@ final class SetupPlan {
         return new SettingsPlan(nodes, standings);
     }
 
+    /** Whether the lab has Slurm afterward. */
+    boolean usesSlurm() {
+        return usesSlurm;
+    }
+
     FirewallPlan firewalls() {
-        return new FirewallPlan(nodes, caNode(), false);
+        return new FirewallPlan(nodes, caNode(), usesSlurm && nodes.size() > 1);
     }
 
     enum Action {
@@ -175,6 +188,10 @@ final class SetupPlan {
         membership.problem(command, onNode).ifPresent(problems::add);
         if (nodes.size() > 1 && !joiners().isEmpty() && firewalls().blocksJoining()) {
             problems.addAll(firewalls().advice(onNode));
+        }
+        // These would otherwise only be named once the others are fixed.
+        if (!problems.isEmpty() && usesSlurm && nodes.stream().noneMatch(NodeFacts::usesSlurm)) {
+            problems.addAll(new AccountCheck(nodes).slurmProblems(onNode));
         }
         return problems;
     }

@@ -17,7 +17,7 @@ import org.corelink.shared.JsonObject;
 
 /** The end of a setup. It only reports what the nodes themselves see, and what it has tried. */
 @Impure
-record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal, boolean usesSlurm) {
+record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal) {
     private static final int CONNECT_MILLIS = 3_000;
     private static final int HTTPS_PORT = 443;
     private static final int TIMED_OUT = 124;
@@ -126,7 +126,8 @@ record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal, boolean 
                             .hasCode(0)) {
                 unshared.add(node.name());
             }
-            if (usesSlurm) {
+            // With Slurm, only logs and rerun need SSH, and only without a shared home.
+            if (plan.usesSlurm() && !unshared.contains(node.name())) {
                 continue;
             }
             SetupState.Peer peer = states.get(plan.nodes().indexOf(origin)).peers().stream()
@@ -144,7 +145,8 @@ record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal, boolean 
             }
         }
         if (!logins.isEmpty()) {
-            terminal.print("For --node any, you need SSH logins without a password from " + origin.name()
+            terminal.print((plan.usesSlurm() ? "For logs and rerun" : "For --node any")
+                    + ", you need SSH logins without a password from " + origin.name()
                     + ". To set up the missing ones, run:");
             terminal.print("  "
                     + from.commandLine("test -e ~/.ssh/id_ed25519 || ssh-keygen -t ed25519 -f ~/.ssh/id_ed25519; "
@@ -154,12 +156,12 @@ record SetupReport(SetupNodes nodes, SetupPlan plan, Terminal terminal, boolean 
             terminal.print("Your home directory on " + origin.name()
                     + (marker.hasCode(0) ? " isn't" : " isn't writable, and may not be") + " shared with "
                     + String.join(", ", unshared)
-                    + (usesSlurm
+                    + (plan.usesSlurm()
                             ? ". Slurm copies no files, so put your project and its environment at the same"
                                     + " path there."
                             : ". Clone your project to the same path there, and submit jobs with --node any"
                                     + " --snapshot."));
-        } else if (logins.isEmpty() && !usesSlurm) {
+        } else if (logins.isEmpty() && !plan.usesSlurm()) {
             terminal.print("Your jobs can use all these nodes with --node any: SSH works from " + origin.name()
                     + ", and your home directory is shared.");
         }

@@ -25,6 +25,9 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
     static final String GRES = "gres.conf";
     static final String CGROUP = "cgroup.conf";
 
+    private static final String NO_CGROUPS = "ProctrackType=proctrack/linuxproc";
+    private static final String NO_BINDING = "TaskPlugin=task/none";
+
     private static final String GPU = "gpu/dev/nvidia";
     private static final List<String> TOPOLOGY =
             List.of("Boards", "SocketsPerBoard", "CoresPerSocket", "ThreadsPerCore");
@@ -76,10 +79,12 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
 
     /** The text of each file, by its name. */
     Map<String, String> files() {
-        SlurmFile slurm = read(source, SLURM);
+        // Releases before 0.03.4 wrote these for --no-cgroups, which would now keep each job on one core.
+        SlurmFile slurm = read(source, SLURM)
+                .replacing(NO_CGROUPS + "\nTaskPlugin=task/affinity\n", NO_CGROUPS + "\n" + NO_BINDING + "\n");
         SlurmFile cgroup = read(source, CGROUP);
         if (withoutCgroups) {
-            slurm = slurm.withAdminLine("ProctrackType=proctrack/linuxproc").withAdminLine("TaskPlugin=task/affinity");
+            slurm = slurm.withAdminLine(NO_CGROUPS).withAdminLine(NO_BINDING);
             cgroup =
                     release(controller).compareTo("24.05") < 0 ? cgroup : cgroup.withAdminLine("CgroupPlugin=disabled");
         }
@@ -88,10 +93,7 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
                 SLURM, slurm.withOwnLines(settings(slurm)).text(),
                 GRES, gres.withOwnLines(nodeLines(gres, this::gresLines)).text(),
                 CGROUP,
-                        cgroup.withOwnLines(
-                                        usesCgroups()
-                                                ? List.of("ConstrainCores=yes", "ConstrainDevices=yes")
-                                                : List.of())
+                        cgroup.withOwnLines(usesCgroups() ? List.of("ConstrainDevices=yes") : List.of())
                                 .text());
     }
 
@@ -117,19 +119,13 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
                 "KillWait=120",
                 "SrunPortRange=" + ClusterPorts.SRUN_RANGE,
                 "FirstJobId=" + (hasLostState() ? (firstId + ID_STEP) % MAX_FIRST_ID : firstId)));
-        List<String> gpuNodes =
-                nodeLines.stream().filter(line -> gpus(line) > 0).toList();
-        // Each job takes a core, so a node with fewer cores than GPUs has to share them.
-        long jobsPerCore = gpuNodes.stream()
-                .mapToLong(line -> Math.ceilDiv(gpus(line), cores(line)))
+        // Each job takes a core, but can use them all. A node that has none to spare for work without a GPU has to
+        // share them.
+        long jobsPerCore = nodeLines.stream()
+                .filter(line -> gpus(line) > 0)
+                .mapToLong(line -> Math.ceilDiv(gpus(line) + 1, cores(line)))
                 .max()
                 .orElse(1);
-        if (jobsPerCore == 1) {
-            gpuNodes.stream()
-                    .mapToLong(line -> cores(line) / gpus(line) * number(line, "ThreadsPerCore"))
-                    .min()
-                    .ifPresent(cpus -> lines.add("DefCpuPerGPU=" + cpus));
-        }
         lines.addAll(nodeLines);
         lines.add("PartitionName=main Nodes=ALL Default=YES"
                 + (jobsPerCore > 1 ? " OverSubscribe=FORCE:" + jobsPerCore : ""));

@@ -73,6 +73,11 @@ record SlurmFile(String before, List<String> ownLines, String after) {
         return isTaken ? this : new SlurmFile(before, ownLines, after + line + "\n");
     }
 
+    /** Replaces lines that setup has once added as the admin's. */
+    SlurmFile replacing(String former, String lines) {
+        return new SlurmFile(before, ownLines, after.replace(former, lines));
+    }
+
     String text() {
         return before + BEGIN
                 + ", which rewrites this part. To change a line, copy it below the end, on the controller.\n"

@@ -129,12 +129,23 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         return steps;
     }
 
+    private boolean isNew() {
+        return nodes.stream().noneMatch(NodeFacts::usesSlurm);
+    }
+
+    /** A lab that already has Slurm isn't kept from its updates by these. */
+    List<String> warnings(BiFunction<NodeFacts, String, String> onNode) {
+        return isNew() ? List.of() : new AccountCheck(nodes).gidProblems(onNode);
+    }
+
     List<String> notes() {
         List<String> notes = new ArrayList<>();
-        if (nodes.stream().noneMatch(NodeFacts::usesSlurm)) {
+        if (isNew()) {
             notes.add("With Slurm, a waiting job of --node any starts on whichever node gets free, and users of run -d"
-                    + " still take turns. You lose reserve, run --for and --share, and snapshots no longer travel"
-                    + " to nodes without a shared directory.");
+                    + " still take turns. You lose reserve, run --for, --share and --max-running, and snapshots no"
+                    + " longer travel to nodes without a shared directory. Slurm also starts jobs on GPUs that are"
+                    + " busy outside of it or need a reboot, can make a job for several GPUs wait for a whole"
+                    + " sweep, and kills jobs in a network outage of five minutes.");
         }
         if (config().hasLostState()) {
             notes.add("The former controller's queue is lost, so its waiting jobs have to be submitted again.");
@@ -168,9 +179,7 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
                     .forEach(problem -> problems.add(node.target() + ": " + problem));
         }
         AccountCheck accounts = new AccountCheck(nodes);
-        accounts.differing()
-                .forEach(user -> problems.add(accounts.describe(user) + ", but Slurm needs the same on all nodes. "
-                        + accounts.remedy(user, onNode)));
+        problems.addAll(isNew() ? accounts.slurmProblems(onNode) : accounts.uidProblems(onNode));
         FirewallPlan firewalls = new FirewallPlan(nodes, Optional.empty(), true);
         if (nodes.size() > 1 && nodes.stream().anyMatch(node -> firewalls.blocks(node, Use.SLURM))) {
             problems.addAll(firewalls.advice(onNode));

@@ -85,9 +85,14 @@ final class SlurmSetup {
         if (options.queue().isPresent()) {
             SetupException.requireNone(problems);
         }
-        return problems.isEmpty()
-                ? new Preview(plan.steps(), plan.steps().isEmpty() ? List.of() : plan.notes())
-                : new Preview(Map.of(), List.of(skipped(problems)));
+        if (!problems.isEmpty()) {
+            return new Preview(Map.of(), List.of(skipped(problems)));
+        }
+        List<String> notes = plan.steps().isEmpty() ? List.of() : plan.notes();
+        return new Preview(
+                plan.steps(),
+                Stream.concat(notes.stream(), plan.warnings(nodes::commandLine).stream())
+                        .toList());
     }
 
     private List<String> problems(SlurmPlan plan) {

@@ -42,7 +42,7 @@ final class SlurmGuide {
         // The nodes claim more CPUs than the machine has.
         write("slurm.conf", "ClusterName=", "SlurmdParameters=config_overrides\n");
         write("gres.conf", "NodeName=ws[1-3] Name=", "");
-        write("cgroup.conf", "ConstrainCores=", "");
+        write("cgroup.conf", "ConstrainDevices=", "");
         // The homes are shared, so nothing is copied.
         controller.runAs(ADMIN, commands("Share the key").getFirst());
     }

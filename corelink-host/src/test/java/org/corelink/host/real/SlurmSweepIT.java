@@ -170,12 +170,17 @@ class SlurmSweepIT {
         ws3.run("sed -i 's/^IPV6=.*/IPV6=no/; /^IPT_SYSCTL/d' /etc/default/ufw; ufw logging off; ufw allow 22,443/tcp;"
                 + " ufw allow 47100:47101/udp; ufw --force enable");
         String running = ws2.runAs("anna", "corelink run -d sleep 600");
+        for (RealHost host : hosts) {
+            host.run("groupadd --gid 400" + hosts.indexOf(host) + " dave; useradd -m --uid 4000 --gid dave dave");
+        }
 
         String refusal = expect(3, type(ws1, MOVE));
 
         assertThat(refusal)
                 .contains(
-                        "ws2: It has jobs that Slurm wouldn't know about: " + running, "ws3: ufw is blocking TCP 6817");
+                        "ws2: It has jobs that Slurm wouldn't know about: " + running,
+                        "ws3: ufw is blocking TCP 6817",
+                        "dave has different GIDs");
         ws1.run("test ! -e /etc/slurm");
         for (String line :
                 refusal.lines().filter(each -> each.contains("sudo ")).toList()) {
@@ -213,6 +218,28 @@ class SlurmSweepIT {
     @Order(3)
     void sweepGuideWorksWithSlurm() throws IOException {
         followSweepGuide("slurm", "slurm/[0-9]+");
+    }
+
+    @Test
+    @Order(3)
+    void jobHasAllCoresAndNeverRunsAsAnotherUser() throws IOException {
+        RealHost ws2 = hosts.get(1);
+        assertThat(ws1.runAs("anna", "corelink run --node ws2 -- nproc")).isEqualTo(ws2.run("nproc"));
+        assertThat(ws1.runAs("dave", "cd /; corelink run --node ws2 -- id -gn")).isEqualTo("dave");
+
+        ws2.run("usermod --login eve dave");
+        try {
+            RealHost.Result refused = ws1.tryAs("dave", "cd /; corelink run --node ws2 -- id");
+            assertThat(refused.output())
+                    .contains("dave would run as eve on ws2")
+                    .doesNotContain("uid=");
+            assertThat(refused.exitCode()).isEqualTo(4);
+            String id = ws1.runAs("dave", "cd /; corelink run -d --node ws2 -- touch /tmp/started-by-eve");
+            assertThat(ws1.tryAs("dave", "corelink wait " + id).exitCode()).isEqualTo(4);
+            ws2.run("test ! -e /tmp/started-by-eve");
+        } finally {
+            ws2.run("usermod --login dave eve");
+        }
     }
 
     @Test

@@ -35,7 +35,8 @@ class SetupPlanTest {
                 nodes,
                 List.of(new PackageFile(Path.of("p.deb"), "0.03.2", "amd64", 35)),
                 "corelink setup ws1 ws2",
-                replacesCa);
+                replacesCa,
+                Optional.empty());
     }
 
     @ParameterizedTest

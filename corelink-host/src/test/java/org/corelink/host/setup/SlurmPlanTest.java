@@ -91,7 +91,6 @@ class SlurmPlanTest {
 
         assertThat(slurmConf(plan).lines())
                 .contains(
-                        "DefCpuPerGPU=10",
                         "NodeName=ws1 Boards=1 SocketsPerBoard=1 CoresPerSocket=16 ThreadsPerCore=2 RealMemory=95000",
                         "PartitionName=main Nodes=ALL Default=YES")
                 .anyMatch(line -> line.endsWith(" Gres=gpu:a100_sxm4_40gb:1,gpu:gpu_4090_d:1,gpu:rtx_3090:1"));
@@ -112,7 +111,7 @@ class SlurmPlanTest {
         SlurmPlan found = plan("gpu/dev/nvidia0=T4;gpu/dev/nvidia1=" + second + ";gpu/dev/nvidia2=" + third);
         SlurmPlan plan = new SlurmPlan(found.nodes(), found.command(), withoutCgroups);
 
-        assertThat(slurmConf(plan)).contains(" Gres=" + gres + "\n", "DefCpuPerGPU=10");
+        assertThat(slurmConf(plan)).contains(" Gres=" + gres + "\n");
         assertThat(Objects.requireNonNull(plan.config().files().get(SlurmConfig.GRES))
                         .contains("Type="))
                 .isEqualTo(gres.contains(","));
@@ -122,7 +121,47 @@ class SlurmPlanTest {
     void aNodeWithFewerCoresThanGpusCanUseThemAll() {
         SlurmPlan plan = plan("hardware=CoresPerSocket=1;gpu/dev/nvidia0=T4;gpu/dev/nvidia1=T4");
 
-        assertThat(slurmConf(plan)).contains("OverSubscribe=FORCE:2").doesNotContain("DefCpuPerGPU");
+        assertThat(slurmConf(plan)).contains("OverSubscribe=FORCE:3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        ProctrackType=proctrack/linuxproc;TaskPlugin=task/affinity | TaskPlugin=task/none
+        TaskPlugin=task/affinity                                   | TaskPlugin=task/affinity
+        KillWait=5                                                 | TaskPlugin=task/cgroup
+        """)
+    void laterRunFreesTheCoresButKeepsTheAdminsLines(String added, String plugin) {
+        String gpus = "gpu/dev/nvidia0=T4;";
+        String former = slurmConf(plan(gpus)).replace("GresTypes", "DefCpuPerGPU=32\nGresTypes")
+                + added.replace(';', '\n') + "\n";
+        SlurmPlan plan = plan(gpus + withConfig(former));
+
+        assertThat(slurmConf(plan).lines().filter(line -> line.startsWith("TaskPlugin")))
+                .containsExactly(plugin);
+        assertThat(String.join("", plan.config().files().values()))
+                .doesNotContain("DefCpuPerGPU", "ConstrainCores", "OverSubscribe");
+    }
+
+    @Test
+    void differentGidsStopANewLabButOnlyWarnAnExistingOne() {
+        String first = "gid/anna=1001;own-group/anna=yes;max-gid=1005;";
+        String second = "gid/anna=1002;own-group/anna=yes;max-gid=1002;";
+        String inSlurm = withConfig(slurmConf(plan("", "")));
+        SlurmPlan existing = plan(first + inSlurm, second + inSlurm);
+
+        assertThat(plan(first, first).problems((_, command) -> command)).isEmpty();
+        assertThat(plan(first, second).problems((_, command) -> command))
+                .singleElement()
+                .asString()
+                .contains(
+                        "1001 on ws1, 1002 on ws2",
+                        "sudo groupmod --gid 1006 anna && sudo chown -hR --from=:1002 :1006 ~anna");
+        assertThat(plan(first, "gid/anna=100").problems((_, command) -> command))
+                .singleElement()
+                .asString()
+                .contains("same primary group");
+        assertThat(existing.problems((_, command) -> command)).isEmpty();
+        assertThat(existing.warnings((_, command) -> command)).hasSize(1);
     }
 
     @Test
