@@ -135,7 +135,8 @@ class SlurmSweepIT {
                     .containsPattern(failed + " +lr=1e-3 seed=2 +failed +ValueError")
                     .containsPattern(failed + " .*failed.* train.py .*ValueError")
                     .contains("Command    python train.py --lr 1e-3", "training 1e-3", "ValueError: loss is NaN"));
-            morning.type(cd + "touch fixed; " + lines.get(6) + "; corelink wait mine; echo result$?");
+            morning.type(cd + "touch fixed; " + lines.get(6).replace("ws2/17", failed)
+                    + "; corelink wait mine; echo result$?");
             await(() -> assertThat(morning.output()).contains("Rerun this job? [y/N]"));
             morning.type("y");
             await(() -> assertThat(morning.output()).contains("(train.py) succeeded", "result0"));

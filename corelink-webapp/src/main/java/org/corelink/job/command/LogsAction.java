@@ -134,12 +134,13 @@ public record LogsAction(JobLookup jobs, CommandArguments arguments, Supplier<Ma
                         .anyMatch(part -> !JobId.of(part).equals(id));
     }
 
-    /** Empty unless the job's node is offline, and this one has its log. */
+    /** Empty unless the job's node is offline, and this one has its log. Slurm's jobs have their own way to that. */
     private Optional<LocalReply> readFromHome(JobId id, String lines) {
         if (!isOffline(jobs, id) || arguments.has(JobSyntax.FOLLOW)) {
             return Optional.empty();
         }
         return jobs.tracker().records(Instant.MIN, part -> JobId.of(part).equals(id)).stream()
+                .filter(part -> !part.record().labels().isHandedToSlurm())
                 .findFirst()
                 .flatMap(part -> jobs.logs()
                         .findShared(part)
