@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.corelink.node.slurm.SlurmRow;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.shared.PrintableText;
 import org.jspecify.annotations.Nullable;
@@ -220,6 +221,11 @@ public record JobRecord(
     /** Whether it's an allocation of Slurm in which no process has used a GPU. */
     public boolean isUnusedAllocation() {
         return labels.starter() == JobLabels.Starter.SLURM && gpus.stream().noneMatch(GpuUse::wasUsed);
+    }
+
+    /** Whether it's an allocation that its job has given back to Slurm without starting. No list has it. */
+    public boolean wasGivenBack() {
+        return labels.starter() == JobLabels.Starter.SLURM && labels.name().equals(SlurmRow.HOLDER);
     }
 
     public JobRecord with(JobLabels other) {

@@ -104,6 +104,9 @@ public sealed interface Detail {
 
     record CpuOffload(String model, int cpuPercent) implements Detail {}
 
+    /** A node on which Slurm starts no jobs, with its name, state and reason there. */
+    record SlurmState(String node, String state, String reason) implements Detail {}
+
     /** Whole days until the certificate expires; negative once it has. */
     record Certificate(long days) implements Detail {}
 

@@ -511,6 +511,7 @@ public final class LegacyText {
                     Detail.CpuOffload _,
                     Detail.Outlier _,
                     Detail.StrayJob _,
+                    Detail.SlurmState _,
                     Detail.FailingJobs _ -> "";
         };
     }

@@ -68,6 +68,8 @@ public final class DetailExamples {
                                     new Detail.SlowPort("eth0", 2_500, 25_000), new Detail.SlowPort("mlx5_0/1", 0, 0))),
                             new Detail.Updates(List.of("linux-image-6.8.0", "libc6", "dbus"), 2),
                             new Detail.CpuOffload("llama3.3:70b", 22),
+                            new Detail.SlurmState("ws7", "drained", "Kill task failed"),
+                            new Detail.SlurmState("ws7", "not responding", ""),
                             new Detail.Certificate(5),
                             new Detail.Certificate(0),
                             new Detail.Certificate(-1),

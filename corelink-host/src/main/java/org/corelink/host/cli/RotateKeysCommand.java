@@ -1,6 +1,7 @@
 package org.corelink.host.cli;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.gossip.Keyring;
@@ -31,6 +32,8 @@ import picocli.CommandLine.Mixin;
  */
 @Command(description = "Run it on the CA node. If it's interrupted, run it again to resume.")
 final class RotateKeysCommand extends HostCommand {
+    private static final int CA_RETRIES = 5;
+
     private final Pause pause;
 
     @Mixin
@@ -123,11 +126,21 @@ final class RotateKeysCommand extends HostCommand {
         return ExitCode.INCOMPLETE;
     }
 
-    /** Checks that the other nodes can fetch the new key. Without it, they would leave the cluster. */
-    private static void requireCa(Enrolment enrolment, Host host, int port) throws StoreException, JoinException {
+    /** Checks that the other nodes can fetch the new key. Without it, they would leave the cluster. It can take a moment longer to start than the rest of the server. */
+    private void requireCa(Enrolment enrolment, Host host, int port)
+            throws StoreException, JoinException, InterruptedException {
         Endpoint here = new Endpoint("127.0.0.1", port);
         CaMembership own = new CaMembership(enrolment.name(), Optional.of(here.toString()), enrolment.identity());
-        new RenewalClient(here, own, host.clock()).ping();
+        RenewalClient client = new RenewalClient(here, own, host.clock());
+        for (int retry = 0; retry < CA_RETRIES; retry++) {
+            try {
+                client.ping();
+                return;
+            } catch (JoinException e) {
+                pause.of(Duration.ofSeconds(1));
+            }
+        }
+        client.ping();
     }
 
     private static boolean isComplete(Keyring ring) {

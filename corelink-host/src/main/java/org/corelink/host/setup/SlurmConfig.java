@@ -113,9 +113,16 @@ record SlurmConfig(List<NodeFacts> nodes, NodeFacts controller, NodeFacts source
                 "SelectType=select/cons_tres",
                 "SelectTypeParameters=CR_Core",
                 "PriorityType=priority/basic",
-                "SchedulerParameters=bf_interval=2,enable_user_top",
+                // Backfill only keeps GPUs for a large job if the running ones end within this many minutes.
+                // Only the periodic pass notices that a requeued job may start again.
+                "SchedulerParameters=bf_interval=2,bf_window=43200,sched_interval=5,enable_user_top",
                 "GresTypes=gpu",
                 "ReturnToService=2",
+                // A silent node keeps its jobs. Slurm then no longer pings, so the check is what keeps new jobs from a
+                // node that is off.
+                "SlurmdTimeout=0",
+                "HealthCheckProgram=/bin/true",
+                "HealthCheckInterval=15",
                 "KillWait=120",
                 "SrunPortRange=" + ClusterPorts.SRUN_RANGE,
                 "FirstJobId=" + (hasLostState() ? (firstId + ID_STEP) % MAX_FIRST_ID : firstId)));

@@ -142,10 +142,13 @@ record SlurmPlan(List<NodeFacts> nodes, String command, boolean withoutCgroups) 
         List<String> notes = new ArrayList<>();
         if (isNew()) {
             notes.add("With Slurm, a waiting job of --node any starts on whichever node gets free, and users of run -d"
-                    + " still take turns. You lose reserve, run --for, --share and --max-running, and snapshots no"
-                    + " longer travel to nodes without a shared directory. Slurm also starts jobs on GPUs that are"
-                    + " busy outside of it or need a reboot, can make a job for several GPUs wait for a whole"
-                    + " sweep, and kills jobs in a network outage of five minutes.");
+                    + " still take turns. You lose reserve, run --for, --share and --max-running, and the pause of a"
+                    + " GPU that fails jobs. No job starts while the controller's node is down.");
+        }
+        if (isNew() || !SlurmConfig.read(source(), SlurmConfig.SLURM).text().contains("bf_window=")) {
+            notes.add("The jobs of run --param get a time limit of four weeks, so that Slurm can keep GPUs for a larger"
+                    + " job. --time none lifts it. A job for several GPUs can still wait long behind jobs without"
+                    + " a limit.");
         }
         if (config().hasLostState()) {
             notes.add("The former controller's queue is lost, so its waiting jobs have to be submitted again.");

@@ -24,7 +24,8 @@ final class SlurmSetup {
     private static final Pattern DRAINED_NODE = Pattern.compile("([\\w.-]++) (.*+)");
     private static final String UNKNOWN_QUEUE =
             "Slurm's controller isn't responding, so it may still have waiting jobs."
-                    + " Those won't start, and have to be submitted again.";
+                    + " Those won't start, and have to be submitted again. Running jobs go on and keep their GPUs,"
+                    + " but lose their time limits, and can't start new steps with srun.";
 
     private final SetupNodes nodes;
     private final Terminal terminal;
@@ -241,7 +242,7 @@ final class SlurmSetup {
                 .toList();
     }
 
-    /** Returns false if waiting jobs can't be ruled out. A lab that has lost its controller must still be able to go back. */
+    /** Returns false if the controller can't be asked. A lab that has lost it can go back beside its running jobs. */
     private boolean requireNoJobs(SlurmPlan plan) throws SetupException, InterruptedException {
         if (leaving(plan).isEmpty()) {
             return true;
@@ -250,6 +251,7 @@ final class SlurmSetup {
         SetupException.requireNone(plan.unnamedProblem().stream().toList());
         List<NodeShell.Reply> replies = nodes.onAll(shell -> shell.call("list_slurm_jobs"));
         List<String> jobs = replies.stream()
+                .filter(reply -> reply.hasCode(0))
                 .flatMap(reply -> reply.lines().stream())
                 .distinct()
                 .toList();

@@ -63,6 +63,13 @@ final class StandInGpus {
             """.formatted(DIRECTORY));
     }
 
+    /** Ends the mismatch as a reboot does, once CoreLink has restarted. */
+    void finishUpdate() throws IOException {
+        host.run("cd " + DIRECTORY
+                + "; gcc -shared -fPIC -Wl,-soname,libnvidia-ml.so.1 -o new.so nvml.c -ldl; mv new.so"
+                + " libnvidia-ml.so.1");
+    }
+
     String uuid(int gpu) {
         return "GPU-%08x-0000-4000-8000-%012x".formatted(host.name().hashCode(), gpu);
     }

@@ -95,6 +95,11 @@ public final class DetailJson {
                                                 .number("bestBitsPerSecond", port.bestMbit() * BITS_PER_MBIT));
                     case Detail.Updates(List<String> packages, int more) ->
                         json.text("type", "updates").texts("packages", packages).number("more", more);
+                    case Detail.SlurmState(String node, String state, String reason) ->
+                        json.text("type", "slurm-state")
+                                .text("slurmNode", node)
+                                .text("slurmState", state)
+                                .text("message", reason);
                     case Detail.CpuOffload(String model, int percent) ->
                         json.text("type", "cpu-offload").text("model", model).number("cpuPercent", percent);
                     case Detail.Certificate(long days) ->
@@ -240,6 +245,8 @@ public final class DetailJson {
                                 text(port, "name"), mbit(port, "bitsPerSecond"), mbit(port, "bestBitsPerSecond")))
                         .toList());
             case "updates" -> new Detail.Updates(json.list("packages", String.class), number(json, "more"));
+            case "slurm-state" ->
+                new Detail.SlurmState(text(json, "slurmNode"), text(json, "slurmState"), text(json, "message"));
             case "cpu-offload" -> new Detail.CpuOffload(text(json, "model"), number(json, "cpuPercent"));
             case "certificate" -> new Detail.Certificate(json.requiredNumber("daysLeft"));
             case "clock-offset" -> new Detail.ClockOffset(decimal(json, "seconds"));

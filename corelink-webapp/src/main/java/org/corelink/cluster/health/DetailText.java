@@ -134,6 +134,8 @@ public final class DetailText {
                         "ports", joined(ports, port -> port(port, "")),
                         "pastPorts", joined(ports, port -> port(port, ".past")));
             case Detail.Updates(List<String> packages, int more) -> Map.of("packages", list(packages, more));
+            case Detail.SlurmState(String _, String state, String reason) ->
+                Map.of("state", state, "reason", reason.isEmpty() ? "" : " (" + reason + ")");
             case Detail.CpuOffload(String model, int percent) -> Map.of("model", model, "percent", percent);
             case Detail.Certificate(long days) -> Map.of("n", days);
             case Detail.ClockOffset(double seconds) ->

@@ -34,6 +34,7 @@ public record NextStep(String name, String command) {
     /** For a card that has failed in more than one node. */
     public static final NextStep RMA_REPEATED = new NextStep("rma-repeated", REPORT);
 
+    static final NextStep RESTART_SLURMD = new NextStep("restart-slurmd", "sudo systemctl restart slurmd");
     static final NextStep REVIEW_CRASH = new NextStep("review-crash", FORMER_LOG);
     static final NextStep REVIEW_POWER = new NextStep("review-power", FORMER_LOG);
     static final NextStep REVIEW_REBOOT = new NextStep("review-reboot", FORMER_LOG);

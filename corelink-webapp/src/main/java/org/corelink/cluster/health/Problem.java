@@ -8,6 +8,7 @@ import org.corelink.node.Detail;
 import org.corelink.node.gpu.GpuInventory;
 import org.corelink.node.gpu.host.GpuVendor;
 import org.corelink.node.machine.HostTrait;
+import org.corelink.node.slurm.Closure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +56,7 @@ public record Problem(
         return switch (detail) {
             case Detail.Xid(int xid) -> GpuErrors.step(xid);
             case Detail.Outage outage -> NextStep.after(outage, outage.comeback() != null);
+            case Detail.SlurmState slurm when slurm.state().equals(Closure.SILENT) -> NextStep.RESTART_SLURMD;
             default -> kind.step();
         };
     }
@@ -114,7 +116,8 @@ public record Problem(
                     case Detail.Inodes disk -> disk.mount();
                     default -> "";
                 };
-        return hostStep().command(node, all, mount.startsWith("/") ? mount : "/");
+        String name = detail instanceof Detail.SlurmState slurm ? slurm.node() : node;
+        return hostStep().command(name, all, mount.startsWith("/") ? mount : "/");
     }
 
     /** Its next step as this host needs it. */

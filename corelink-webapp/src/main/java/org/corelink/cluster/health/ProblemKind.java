@@ -160,6 +160,15 @@ public enum ProblemKind {
             "clear-load",
             NextStep.RESTART,
             Delays.of(ZERO, ofMinutes(10), ofMinutes(1))),
+    SLURM_CLOSED(
+            "slurm-node",
+            "other",
+            Level.WARN,
+            false,
+            Condition.COMPARED,
+            "resume-in-slurm",
+            "sudo scontrol update NodeName={node} State=RESUME",
+            Delays.of(ofMinutes(1), ofMinutes(5), ofMinutes(1))),
     DRIVER_ERROR(
             "xid", "other", Level.WARN, false, Condition.REMEMBERED, "kernel-log", "{log}", Delays.ofError(ofHours(1))),
     MEMORY_ERROR(

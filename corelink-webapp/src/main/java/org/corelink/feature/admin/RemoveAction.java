@@ -64,8 +64,13 @@ public record RemoveAction(Console console, Caller caller, CommandArguments argu
                 .toList();
         if (listed.isEmpty()) {
             // Only the caller's own node decides whether the name is a typo.
-            ClientSteps steps = new ClientSteps().warn(here + " doesn't list a node named " + name + ".");
-            return arguments.has(CommandSyntax.FORWARDED) ? steps : steps.exitCode(CommandException.FAILED);
+            if (arguments.has(CommandSyntax.FORWARDED)) {
+                return new ClientSteps()
+                        .warn("Note: " + here + " has nothing to do, because it doesn't list " + name + ".");
+            }
+            return new ClientSteps()
+                    .warn(here + " doesn't list a node named " + name + ".")
+                    .exitCode(CommandException.FAILED);
         }
         for (ClusterControl.MemberEntry node : listed) {
             if (node.state() == MemberState.ONLINE || node.state() == MemberState.SUSPECT) {

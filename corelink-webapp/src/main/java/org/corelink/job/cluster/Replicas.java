@@ -158,8 +158,9 @@ public final class Replicas {
     }
 
     private static List<JobPart> parts(Stream<Replica> replicas, Predicate<JobRecord> filter) {
-        return replicas.flatMap(
-                        replica -> replica.records.select(filter).stream().map(replica::part))
+        return replicas.flatMap(replica -> replica.records.select(filter).stream()
+                        .filter(job -> !job.wasGivenBack())
+                        .map(replica::part))
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 

@@ -185,7 +185,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
                 steps.warn(job + " is cancelled, and leaves the queue when its command responds again.");
             } else if (!record.isOver()) {
                 steps.warn(job + " is still running. "
-                                + (record.labels().isSlurmJob()
+                                + (record.labels().isSlurmJob() && !SlurmKill.hasOutlivedSlurm(jobs, ids.get(i), record)
                                         ? "Slurm will send SIGKILL, by default 30 seconds after the first kill."
                                         : arguments.has(JobSyntax.FORCE)
                                                 ? "It may be stuck in the GPU driver or on a file server."

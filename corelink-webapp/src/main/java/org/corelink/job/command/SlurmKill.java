@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.corelink.job.JobRecord;
+import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.slurm.SlurmRow;
 import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.CommandException;
@@ -27,7 +28,9 @@ record SlurmKill(Map<JobId, JobRecord> jobs, List<JobId> others) {
             if (record == null && id.isInSlurm()) {
                 throw lookup.unknownToSlurm(id);
             }
-            if (record != null
+            if (record != null && hasOutlivedSlurm(lookup, id, record)) {
+                kill.others.addAll(lookup.locate(List.of(id)));
+            } else if (record != null
                     && (id.isInSlurm()
                             || record.labels().isHandedToSlurm()
                             || (record.labels().isSlurmJob() && lookup.slurm().isEngine()))
@@ -38,6 +41,16 @@ record SlurmKill(Map<JobId, JobRecord> jobs, List<JobId> others) {
             }
         }
         return kill;
+    }
+
+    /** Whether it's a job of {@code run -d} whose node has gone back to the built-in queue meanwhile. */
+    static boolean hasOutlivedSlurm(JobLookup lookup, JobId id, JobRecord record) {
+        return record.labels().isHandedToSlurm()
+                && !record.isOver()
+                && lookup.view()
+                        .node(lookup.locate(List.of(id)).getFirst().node())
+                        .filter(node -> node.isAlive() && SlurmNode.of(node).isEmpty())
+                        .isPresent();
     }
 
     private void add(JobLookup lookup, JobRecord record) throws CommandException {

@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.corelink.auth.Permission;
 import org.corelink.auth.access.AuditLog;
+import org.corelink.cluster.ClusterState.FoundProblem;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.KnownNodes.Moment;
 import org.corelink.cluster.NodeView;
@@ -43,6 +44,7 @@ import org.corelink.job.run.Placement;
 import org.corelink.job.run.QueueServer;
 import org.corelink.job.run.RunService;
 import org.corelink.job.run.RunnerUnit;
+import org.corelink.job.run.SlurmGate;
 import org.corelink.job.run.SlurmService;
 import org.corelink.job.run.SweepIds;
 import org.corelink.job.slurm.GpuDevices;
@@ -111,6 +113,9 @@ public final class Reserving implements Feature {
         this.console = console;
         this.engine = engine;
         this.recorder = recorder;
+        if (engine == QueueEngine.SLURM) {
+            slurm.expectDaemon();
+        }
         // No scheduler has the demo's GPUs.
         jobs = console.run(
                 isDemo()
@@ -146,7 +151,12 @@ public final class Reserving implements Feature {
                                 recorder.orElseThrow(),
                                 accounts,
                                 new SlurmService(
-                                        listing, jobs, recorder.orElseThrow(), runs.messages(), takesTurnsInSlurm),
+                                        listing,
+                                        jobs,
+                                        recorder.orElseThrow(),
+                                        runs.messages(),
+                                        new SlurmGate(runs, jobs, slurm, recorder.orElseThrow()),
+                                        takesTurnsInSlurm),
                                 new SweepIds((since, filter) -> findJobs(since, filter, listing)))
                         .commands(() -> console.get(JobTracker.class).notes()))
                 .orElse(List.of());
@@ -237,7 +247,7 @@ public final class Reserving implements Feature {
     @Override
     public HostReading published(HostReading host) {
         return withReservations(slurmName()
-                .map(name -> host.with(SlurmNode.SECTION, new SlurmNode(name, engine)))
+                .map(name -> host.with(SlurmNode.SECTION, new SlurmNode(name, engine, slurm.closure())))
                 .orElse(host));
     }
 
@@ -262,6 +272,12 @@ public final class Reserving implements Feature {
                 .with(running.reading())
                 .with(PlanReading.SECTION, running.plans(reading))
                 .with(host.system().with(Map.of(NodeMetric.WAITING, (double) line.size())));
+    }
+
+    @Override
+    public Stream<FoundProblem> problems() {
+        Instant now = Instant.now();
+        return console.view().nodes().stream().flatMap(node -> SlurmNode.problem(node, now).stream());
     }
 
     @Override

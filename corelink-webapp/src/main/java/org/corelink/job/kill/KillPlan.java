@@ -15,6 +15,7 @@ import org.corelink.job.cluster.Job;
 import org.corelink.job.kill.KillRule.Verdict;
 import org.corelink.job.local.RunRequest;
 import org.corelink.job.queue.HostPrograms;
+import org.corelink.job.slurm.SlurmNode;
 import org.corelink.node.gpu.GpuProcess;
 import org.corelink.node.gpu.GpuProcess.Owner;
 import org.corelink.node.gpu.source.ProcOwners;
@@ -118,7 +119,9 @@ record KillPlan(
             NodeView self,
             List<RunningProcess> commands,
             Function<Owner, Verdict> rule) {
-        if (!job.jobId().isEmpty()) {
+        boolean hasOutlivedSlurm = SlurmNode.of(self).isEmpty()
+                && job.parts().stream().allMatch(part -> part.record().labels().isHandedToSlurm());
+        if (!job.jobId().isEmpty() && !hasOutlivedSlurm) {
             return blocked(Obstacle.SLURM);
         }
         if (commands.isEmpty()

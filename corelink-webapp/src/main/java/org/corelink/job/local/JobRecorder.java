@@ -37,6 +37,7 @@ import org.corelink.node.owner.Pods;
 import org.corelink.node.owner.ProcessContainer;
 import org.corelink.node.owner.UserName;
 import org.corelink.node.reservation.Reservation;
+import org.corelink.node.slurm.SlurmRow;
 import org.corelink.shared.Impure;
 import org.corelink.shared.text.ShellWord;
 import org.jspecify.annotations.Nullable;
@@ -275,6 +276,17 @@ public final class JobRecorder implements AutoCloseable {
         // Slurm has the job and its GPUs either way.
         var _ = store();
         return number;
+    }
+
+    /** See {@link JobRecord#wasGivenBack}. */
+    public synchronized void onGivenBack(Reservation allocation) {
+        onAllocation(allocation, clock.get());
+        slurmJob(allocation.jobId())
+                .filter(job -> job.runProcess() == null && job.labels().user().equals(allocation.user()))
+                .ifPresent(job -> {
+                    job.relabel(job.labels().withName(SlurmRow.HOLDER));
+                    book.publish(job);
+                });
     }
 
     private void start(OpenJob job, RunningProcess process, Instant time, List<Integer> gpus) {

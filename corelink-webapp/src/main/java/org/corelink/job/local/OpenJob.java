@@ -39,6 +39,7 @@ import org.corelink.node.launcher.Launcher;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.owner.Pods;
 import org.corelink.node.owner.ProcessContainer;
+import org.corelink.node.slurm.SlurmRow;
 import org.corelink.node.slurm.SlurmStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -214,7 +215,9 @@ final class OpenJob {
 
     /** Takes the name and times from the job's scheduler. */
     void describe(SlurmStatus status) {
-        labels = JobName.isGeneric(status.name()) ? labels : labels.withName(status.name());
+        if (!JobName.isGeneric(status.name()) && !labels.name().equals(SlurmRow.HOLDER)) {
+            labels = labels.withName(status.name());
+        }
         // A requeued job already has the times of its next run.
         if (status.start() != null
                 && !status.start().isAfter(lastAlive)

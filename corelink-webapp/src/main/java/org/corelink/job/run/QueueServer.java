@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -46,6 +47,7 @@ import org.corelink.job.queue.QueueEvent;
 import org.corelink.job.queue.QueueSnapshot;
 import org.corelink.job.queue.ReservationBook;
 import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.nvml.LoadedLibrary;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.node.reservation.Reservation;
 import org.corelink.node.syscall.ProcessEnd;
@@ -62,6 +64,7 @@ public final class QueueServer implements AutoCloseable {
     /** The file in a node's data directory by which {@code corelink restore} says that the journal is from a backup. */
     public static final String RESTORED = "restored";
 
+    private static final Duration SAMPLE_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration POLL = Duration.ofMillis(200);
 
     final QueueThread thread;
@@ -81,6 +84,8 @@ public final class QueueServer implements AutoCloseable {
     private final Node node;
     private final LeaseFile leaseFile;
     private final Path restored;
+
+    private final LoadedLibrary driver = new LoadedLibrary();
 
     private volatile @Nullable Duration opening;
     private volatile boolean isRestoring;
@@ -246,12 +251,31 @@ public final class QueueServer implements AutoCloseable {
 
     /** The response follows on the channel. Blocks. */
     void claim(QueueEvent.Claim claim, String program, LineChannel channel) {
-        // A job that Slurm has just started on these GPUs is unknown until it is asked.
-        node.renewJobs.run();
+        updateBeforeStart();
         thread.execute(() -> {
             connections.add(claim, program, channel);
             thread.apply(claim);
         });
+    }
+
+    /** Since the last sample, Slurm may have started a job on the GPUs, or the driver may have been updated. Blocks. */
+    private void updateBeforeStart() {
+        node.renewJobs.run();
+        if (driver.hasChanged()) {
+            try {
+                awaitSample();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** Returns once the GPUs have been read again, or if that takes too long. */
+    void awaitSample() throws InterruptedException {
+        Duration asked = QueueClock.now().uptime();
+        node.sampleGpus.run();
+        var _ = Admission.await(
+                SAMPLE_TIMEOUT, () -> book.sample(Instant.now(), false).read().compareTo(asked) >= 0);
     }
 
     void auditCancellation(JobRecord job) {
@@ -337,7 +361,7 @@ public final class QueueServer implements AutoCloseable {
                 case QueueEffect.Offer offer
                 when offer.client().isCommand() ->
                     inBackground("Asking other schedulers", () -> {
-                        node.renewJobs.run();
+                        updateBeforeStart();
                         thread.execute(() -> connections.claimFor(offer));
                     });
                 case QueueEffect.Offer offer ->

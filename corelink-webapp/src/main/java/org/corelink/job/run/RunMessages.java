@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.Quantity;
@@ -152,6 +153,16 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view, Bool
                 .describe(gpu -> search.couldMatch(node, gpu));
     }
 
+    /** The line that sets their UUIDs, which also hold outside a job's cgroup; empty unless each is known. */
+    static String setUuids(List<Gpu> gpus) {
+        List<String> uuids = gpus.stream()
+                .flatMap(gpu -> Stream.ofNullable(gpu.inventory().identity().uuid()))
+                .toList();
+        return uuids.isEmpty() || uuids.size() < gpus.size()
+                ? ""
+                : "set CORELINK_GPU_UUIDS=" + String.join(",", uuids) + "\n";
+    }
+
     /** Commands of former releases do not set the order to which numbers refer. */
     private static Map<String, String> environment(boolean isFormer, List<Gpu> own, List<Gpu> all) {
         Map<String, String> variables = GpuVendor.environment(own, all);
@@ -262,6 +273,7 @@ public record RunMessages(ReservationBook book, Supplier<ClusterView> view, Bool
                     + " Use this instead: " + instead.formatted(own.size()) + "\n");
         }
         environment(isFormer, own, all).forEach((name, value) -> answer.append("set " + name + "=" + value + "\n"));
+        answer.append(setUuids(own));
         answer.append("set " + RunRequest.VARIABLE + "=" + lease.run() + "\n");
 
         return answer + "set CORELINK_JOB_ID=" + id(number) + "\nrun";

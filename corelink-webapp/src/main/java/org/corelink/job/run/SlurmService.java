@@ -29,15 +29,18 @@ public record SlurmService(
         AllocationWatch allocations,
         JobRecorder recorder,
         RunMessages messages,
+        SlurmGate gate,
         boolean takesTurns) {
     /** The fields that {@code run} and {@code submit} have for Slurm. */
     static final String FIELDS = "node allocation";
 
     List<QueueProtocol.Request> requests() {
-        return List.of(QueueProtocol.Request.of(
-                "slurm-start",
-                RunQuestion.FIELDS + " slurm file log supervisor rerun-of changed places visible sweep",
-                this::start));
+        return List.of(
+                gate.request(),
+                QueueProtocol.Request.of(
+                        "slurm-start",
+                        RunQuestion.FIELDS + " slurm file log supervisor rerun-of changed places visible sweep",
+                        this::start));
     }
 
     /** With {@code queue = slurm}, sends the response that makes the client call Slurm. Returns whether it has. */
@@ -85,8 +88,10 @@ public record SlurmService(
         if (message.has("max-running")) {
             connection.send("say Warning: Slurm doesn't keep to the --max-running of this job's sweep.");
         }
+        SlurmTarget.Nodes nodes = target.find(message.text("node"));
         connection.send((takesTurns ? "turns\n" : "")
-                + QueueProtocol.line("slurm " + target.describe(message.text("node")) + " " + job.name()));
+                + target.describeCandidates(nodes)
+                + QueueProtocol.line("slurm " + nodes.required() + " " + nodes.excluded() + " " + job.name()));
         return true;
     }
 

@@ -12,8 +12,10 @@ import org.corelink.job.queue.GpuSearch;
 import org.corelink.job.reservation.NodeNames;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmNode;
+import org.corelink.job.slurm.UnusableGpus;
 import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.CommandException;
+import org.corelink.ui.terminal.SshTarget;
 
 /**
  * Turns {@code --node} and {@code --search} into the nodes on which Slurm may run a job. Slurm chooses the GPUs on a node, so a search must
@@ -23,15 +25,41 @@ import org.corelink.ui.terminal.CommandException;
 record SlurmTarget(ClusterView view, SlurmListing slurm, int count, GpuSearch search, boolean hasSearch) {
     private static final String NONE = "-";
 
+    /** As {@code sbatch} takes them, with a dash for none. */
+    record Nodes(String required, String excluded) {
+        boolean allows(String name) {
+            return required.equals(NONE) ? !List.of(excluded.split(",", -1)).contains(name) : required.equals(name);
+        }
+    }
+
     /**
-     * The required node and the excluded ones, as {@code sbatch} takes them, with a dash for none.
-     *
-     * @param node as typed; empty for this one, or for any if Slurm doesn't run jobs here
+     * The line {@code candidate NAME GPUS PLACE} for each online node that can get the job. GPUS is {@link UnusableGpus#countIfAnyUnusable}. PLACE is
+     * {@code here}, or {@code ssh} with the node's SSH target and IP address, or nothing if it can't be trusted with files.
      */
-    String describe(String node) throws CommandException, InterruptedException {
+    String describeCandidates(Nodes nodes) throws CommandException {
+        StringBuilder lines = new StringBuilder();
+        for (NodeView node : view.nodes()) {
+            boolean isInSlurm = node.isAlive() && SlurmNode.of(node).isPresent();
+            if (isInSlurm && nodes.allows(name(node)) && search.possible(node) >= count) {
+                lines.append("candidate " + name(node) + " " + new UnusableGpus(node).countIfAnyUnusable() + " "
+                        + place(node) + "\n");
+            }
+        }
+        return lines.toString();
+    }
+
+    private static String place(NodeView node) throws CommandException {
+        if (node.self()) {
+            return "here";
+        }
+        return Placement.isTrusted(node) ? "ssh " + SshTarget.require(node) + " " + SshTarget.address(node) : "";
+    }
+
+    /** {@code node} is as typed: empty for this one, or for any if Slurm doesn't run jobs here. */
+    Nodes find(String node) throws CommandException, InterruptedException {
         NodeView self = view.self().orElseThrow();
         if (NodeChoice.isChoice(node) || (node.isEmpty() && self.state().gpus().isEmpty())) {
-            return NONE + " " + exclusions(NodeChoice.of(node, view));
+            return new Nodes(NONE, exclusions(NodeChoice.of(node, view)));
         }
         NodeView named = node.isEmpty() ? self : NodeNames.find(view, node);
         if (named.maintenance(Instant.now()).isPresent()) {
@@ -42,7 +70,7 @@ record SlurmTarget(ClusterView view, SlurmListing slurm, int count, GpuSearch se
         if (hasSearch ? !matchesWhole(named) : !named.state().gpus().isEmpty() && search.possible(named) < count) {
             throw refusal(List.of(named));
         }
-        return name(named) + " " + NONE;
+        return new Nodes(name(named), NONE);
     }
 
     /** Nodes that Slurm has, but that CoreLink doesn't see, can't be known to match. */

@@ -82,7 +82,8 @@ record SlurmHistory(Map<String, SlurmRow> rows, Map<String, SlurmRow> submitted,
                 "",
                 SlurmLookup.COMMENT + job.group(4),
                 SlurmLookup.SWEEP + job.group(3),
-                status);
+                status,
+                null);
     }
 
     private void end(SlurmRow row, String state, Instant time, @Nullable ExitReason exit) {
@@ -95,6 +96,7 @@ record SlurmHistory(Map<String, SlurmRow> rows, Map<String, SlurmRow> submitted,
                 exit);
         rows.put(
                 row.id(),
-                new SlurmRow(row.id(), row.user(), row.gpus(), row.nodes(), "", row.comment(), row.script(), status));
+                new SlurmRow(
+                        row.id(), row.user(), row.gpus(), row.nodes(), "", row.comment(), row.script(), status, null));
     }
 }

@@ -277,7 +277,7 @@ public final class SlurmLookup {
                 .filter(id -> !rows().containsKey(id))
                 .flatMap(id -> remembered(id).stream());
         return unrecorded(Stream.concat(rows().values().stream(), forgotten)
-                .filter(row -> !wasRefused(row))
+                .filter(row -> !wasRefused(row) && !row.isHolder())
                 .filter(row -> isOwn(row)
                         || row.comment().equals(FOREGROUND)
                         || (isEngine()
@@ -296,13 +296,24 @@ public final class SlurmLookup {
         Map<String, Integer> positions = new HashMap<>();
         if (!parts.isEmpty()) {
             rows().values().stream()
-                    .filter(row -> row.status().isWaiting() && (row.gpus() > 0 || ids.contains(row.id())))
+                    .filter(row -> row.status().isWaiting() && !row.isHolder())
+                    .filter(row -> row.gpus() > 0 || ids.contains(row.id()))
                     .forEach(row -> positions.put(row.id(), positions.size() + 1));
         }
-        return parts.stream().map(part -> describe(part, positions)).toList();
+        Map<String, String> held = parts.isEmpty() ? Map.of() : describeHeldGpus();
+        return parts.stream().map(part -> describe(part, positions, held)).toList();
     }
 
-    private Unrecorded describe(JobPart part, Map<String, Integer> positions) {
+    /** Why GPUs are kept from each user's waiting jobs. */
+    private Map<String, String> describeHeldGpus() {
+        return rows().values().stream()
+                .filter(row -> row.isHolder()
+                        && row.status().state().equals("RUNNING")
+                        && !row.comment().isEmpty())
+                .collect(Collectors.toMap(SlurmRow::user, row -> ". " + row.comment(), (first, _) -> first));
+    }
+
+    private Unrecorded describe(JobPart part, Map<String, Integer> positions, Map<String, String> held) {
         JobRecord record = part.record();
         String id = record.labels().slurmJob();
         JobResult result = record.result();
@@ -318,7 +329,8 @@ public final class SlurmLookup {
                 positions.getOrDefault(id, 0),
                 Optional.ofNullable(rows().get(id))
                         .filter(_ -> record.isQueued())
-                        .map(SlurmRow::reason)
+                        .filter(row -> !row.reason().isEmpty())
+                        .map(row -> row.reason() + held.getOrDefault(row.user(), ""))
                         .orElse(""));
     }
 
@@ -393,7 +405,7 @@ public final class SlurmLookup {
                 row.gpus(),
                 "slurm-" + row.id(),
                 isOwn(row) ? stored(row) : null,
-                JobOptions.NONE);
+                isOwn(row) ? new JobOptions(row.timeLimit(), 1) : JobOptions.NONE);
         JobRecord record = new JobRecord(
                 JobPart.slurmNumber(row.id()),
                 labels,

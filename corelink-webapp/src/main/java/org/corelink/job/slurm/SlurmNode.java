@@ -2,18 +2,25 @@ package org.corelink.job.slurm;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Optional;
+import org.corelink.cluster.ClusterState.FoundProblem;
 import org.corelink.cluster.NodeView;
+import org.corelink.cluster.health.Problem;
+import org.corelink.cluster.health.ProblemKind;
+import org.corelink.gossip.MemberState;
 import org.corelink.job.QueueEngine;
+import org.corelink.node.Detail;
 import org.corelink.node.Section;
+import org.corelink.node.slurm.Closure;
 
 /**
  * Section 11 of the payload, which a node publishes while Slurm manages its GPUs: a byte that is 1 with {@code queue = slurm}, the length of
- * the name, and the name.
+ * the name, and the name. Since 0.03.4, a closed node adds its state, a tab and the reason in UTF-8.
  *
  * @param name the node's name in Slurm
  */
-public record SlurmNode(String name, QueueEngine engine) {
+public record SlurmNode(String name, QueueEngine engine, Closure closure) {
     public static final Section<SlurmNode> SECTION = new Section<>(11, SlurmNode::write, SlurmNode::read);
 
     public SlurmNode {
@@ -43,17 +50,39 @@ public record SlurmNode(String name, QueueEngine engine) {
                 + ", so it can give them to others. Use sbatch or salloc, or ask an admin to set queue = slurm.");
     }
 
+    /** The alert of an online node with {@code queue = slurm} that gets no jobs, unless somebody has announced that. */
+    public static Optional<FoundProblem> problem(NodeView node, Instant now) {
+        return of(node).filter(_ -> isEngineOf(node) && node.membership() == MemberState.ONLINE)
+                .filter(slurm ->
+                        slurm.closure.isClosed() && !slurm.closure.state().equals(Closure.PLANNED))
+                .filter(_ -> node.maintenance(now).isEmpty())
+                .map(slurm -> new FoundProblem(
+                        node.id(),
+                        new Problem(
+                                ProblemKind.SLURM_CLOSED,
+                                null,
+                                null,
+                                new Detail.SlurmState(slurm.name, slurm.closure.state(), slurm.closure.reason()),
+                                node.name())));
+    }
+
     private byte[] write() {
-        return ByteBuffer.allocate(2 + name.length())
+        byte[] state =
+                (closure.isClosed() ? closure.state() + "\t" + closure.reason() : "").getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(2 + name.length() + state.length)
                 .put((byte) (engine == QueueEngine.SLURM ? 1 : 0))
                 .put((byte) name.length())
                 .put(name.getBytes(StandardCharsets.US_ASCII))
+                .put(state)
                 .array();
     }
 
     private static SlurmNode read(byte[] bytes) {
+        int end = 2 + Byte.toUnsignedInt(bytes[1]);
+        String[] state = new String(bytes, end, bytes.length - end, StandardCharsets.UTF_8).split("\t", -1);
         return new SlurmNode(
-                new String(bytes, 2, Byte.toUnsignedInt(bytes[1]), StandardCharsets.US_ASCII),
-                bytes[0] == 1 ? QueueEngine.SLURM : QueueEngine.BUILTIN);
+                new String(bytes, 2, end - 2, StandardCharsets.US_ASCII),
+                bytes[0] == 1 ? QueueEngine.SLURM : QueueEngine.BUILTIN,
+                state.length < 2 ? Closure.NONE : new Closure(state[0], state[1]));
     }
 }

@@ -45,7 +45,8 @@ final class BatchEnvironment {
         }
         Instant end = SlurmJob.end(
                 variables.getOrDefault("SLURM_JOB_START_TIME", ""), variables.getOrDefault("SLURM_JOB_END_TIME", ""));
-        return gpus(variables).map(gpus -> new SlurmJob(name, user, gpus, gpus.size(), end, node));
+        boolean isHolder = SlurmRow.HOLDER.equals(variables.get("SLURM_JOB_NAME"));
+        return gpus(variables).map(gpus -> new SlurmJob(name, user, gpus, gpus.size(), end, node, isHolder));
     }
 
     private static Optional<Set<Integer>> gpus(Map<String, String> variables) {

@@ -31,7 +31,7 @@ final class ControllerCache {
 
     private Map<String, LocalJob> lastLocal = Map.of();
     private @Nullable String node;
-    private NodeUsage usage = new NodeUsage("", 0, "");
+    private NodeUsage usage = new NodeUsage("", 0, Closure.NONE);
     private @Nullable String failure;
     private Instant nodeAsked = Instant.EPOCH;
     private Instant jobsAsked = Instant.EPOCH;
@@ -41,8 +41,7 @@ final class ControllerCache {
         return jobs;
     }
 
-    /** See {@link NodeUsage#closure}. */
-    String closure() {
+    Closure closure() {
         return usage.closure();
     }
 

@@ -30,6 +30,7 @@ final class ScontrolOutput {
     private static final Pattern NODES =
             Pattern.compile("(?md)^ {5}Nodes=(\\S++) CPU_IDs=\\S*+ Mem=\\S++ GRES=(\\S*+)");
     private static final Pattern NODE_STATE = Pattern.compile("(?md)^ {3}State=(\\S++)");
+    private static final Pattern NODE_REASON = Pattern.compile("(?md)^ {3}Reason=([^\\[\\n]*+)");
     private static final Pattern CLOSED = Pattern.compile("(?<![a-z_])(?:down|drain|fail|inval|maint|reboot)");
     private static final Pattern USED = Pattern.compile("(?md)^ {3}GresUsed=(\\S*+)");
 
@@ -61,37 +62,46 @@ final class ScontrolOutput {
 
     private ScontrolOutput() {}
 
-    /**
-     * The GPUs, shards and MPS shares in use.
-     *
-     * @param closure why Slurm starts no jobs on the node, such as {@code drained}; empty if it does
-     */
-    record NodeUsage(String text, long units, String closure) {}
+    /** The GPUs, shards and MPS shares in use. */
+    record NodeUsage(String text, long units, Closure closure) {}
 
     static NodeUsage node(String output) throws IOException {
         if (!output.startsWith("NodeName=")) {
             throw new IOException("unexpected output from scontrol show node");
         }
         // The line is missing if the cluster has no GRES.
-        return usage(first(USED, output).orElse(""), first(NODE_STATE, output).orElse(""));
+        return usage(
+                first(USED, output).orElse(""),
+                first(NODE_STATE, output).orElse(""),
+                first(NODE_REASON, output).orElse(""));
     }
 
-    /** From sinfo's fields GresUsed and StateLong. */
+    /** From sinfo's fields GresUsed, StateLong and Reason. */
     static NodeUsage nodeLine(String line) {
-        String[] fields = line.split("\\s++", 2);
-        return usage(fields[0], fields.length > 1 ? fields[1] : "");
+        String[] fields = (line + "\t\t").split(" ++|\t", 3);
+        return usage(fields[0], fields[1], fields[2].strip());
     }
 
-    /** The state can be {@code draining}, {@code down*} or {@code IDLE+DRAIN}. POWERED_DOWN is only about saving energy. */
-    private static NodeUsage usage(String used, String state) {
-        String closure = CLOSED.matcher(state.toLowerCase(Locale.ROOT))
+    private static NodeUsage usage(String used, String state, String reason) {
+        String closure = closure(state.toLowerCase(Locale.ROOT));
+        return new NodeUsage(
+                used,
+                units(gpuItems(used)),
+                closure.isEmpty() ? Closure.NONE : new Closure(closure, reason.equals("none") ? "" : reason));
+    }
+
+    /** The state can be {@code draining}, {@code down*} or {@code idle+drain}. POWERED_DOWN is only about saving energy. */
+    private static String closure(String state) {
+        return switch (CLOSED.matcher(state)
                 .results()
+                .map(MatchResult::group)
                 .findFirst()
-                .map(found -> found.group().equals("down")
-                        ? "down"
-                        : found.group().equals("maint") ? "in maintenance" : "drained")
-                .orElse("");
-        return new NodeUsage(used, units(gpuItems(used)), closure);
+                .orElse("")) {
+            case "" -> state.endsWith("*") || state.contains("not_responding") ? Closure.SILENT : "";
+            case "down" -> "down";
+            case "maint" -> Closure.PLANNED;
+            default -> "drained";
+        };
     }
 
     /**
@@ -119,7 +129,8 @@ final class ScontrolOutput {
         Matcher times = TIMES.matcher(text);
         Instant end = !state.equals("SUSPENDED") && times.find() ? SlurmJob.end(times.group(1), times.group(2)) : null;
         Set<Integer> gpus = gres.size() == 1 && !user.isEmpty() ? gpus(items) : null;
-        return Optional.of(new SlurmJob(name(text, id), user, gpus, units(items), end, node));
+        boolean isHolder = text.startsWith("JobId=" + id + " JobName=" + SlurmRow.HOLDER + "\n");
+        return Optional.of(new SlurmJob(name(text, id), user, gpus, units(items), end, node, isHolder));
     }
 
     private static String name(String text, String id) {

@@ -51,7 +51,7 @@ record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) implements S
                         "--noheader",
                         "--Node",
                         "--nodes=" + node,
-                        "--Format=GresUsed:4096,StateLong:40")
+                        "--Format=GresUsed:4096,StateLong:40,Reason:200")
                 .findFirst();
         // sinfo prints nothing for an unknown node, or if PrivateData hides its partitions.
         return used.isPresent()
@@ -83,10 +83,12 @@ record SlurmCommands(SlurmInstallation slurm, ProgramRunner runner) implements S
                 : Optional.empty();
     }
 
-    /** The names of the jobs on this node, as users know them. */
+    /** The names of the jobs on this node, as users know them. A holder would keep a node from the reboot that it waits for. */
     List<String> jobNames() throws IOException, InterruptedException {
-        return output("squeue", "--all", "--noheader", "--nodelist=localhost", "--format=%i")
+        return output("squeue", "--all", "--noheader", "--nodelist=localhost", "--format=%i %j")
                 .lines()
+                .filter(line -> line.matches("[0-9].*+") && !line.endsWith(" " + SlurmRow.HOLDER))
+                .map(line -> line.split(" ", 2)[0])
                 .toList();
     }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param units how many GPUs, shards and MPS shares it holds, as Slurm counts them for the node
  * @param end when its time limit is reached; null if it has none or that is unknown
  * @param node Slurm's name of this node
+ * @param isHolder see {@link SlurmRow#HOLDER}
  */
 record SlurmJob(
         String name,
@@ -24,7 +25,8 @@ record SlurmJob(
         @Nullable Set<Integer> gpus,
         long units,
         @Nullable Instant end,
-        String node) {
+        String node,
+        boolean isHolder) {
     private static final Pattern RANGE = Pattern.compile("([0-9]{1,3})(?:-([0-9]{1,3}))?");
     private static final Pattern SECONDS = Pattern.compile("[0-9]{1,11}");
 
@@ -37,7 +39,7 @@ record SlurmJob(
 
     /** The same job after Slurm has released it, while its processes are still exiting. */
     SlurmJob released() {
-        return new SlurmJob(name, user, gpus, 0, null, node);
+        return new SlurmJob(name, user, gpus, 0, null, node, isHolder);
     }
 
     /** The end of a job, given its times in seconds since 1970; null if it has none. */

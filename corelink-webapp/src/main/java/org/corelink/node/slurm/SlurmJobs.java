@@ -52,6 +52,9 @@ public final class SlurmJobs implements AllocationSource {
     private final SlurmProcesses processes;
     private ControllerCache controller = new ControllerCache();
     private volatile Optional<String> nodeName = Optional.empty();
+    private volatile Closure closure = Closure.NONE;
+    private volatile List<Reservation> holders = List.of();
+    private volatile boolean isDaemonExpected;
 
     /**
      * The jobs of the host with this root directory, which is {@code /} outside tests.
@@ -75,6 +78,11 @@ public final class SlurmJobs implements AllocationSource {
                 InstantSource.system());
     }
 
+    /** From now on, the controller is also asked without slurmd. If it knows this node, the node is closed. */
+    public void expectDaemon() {
+        isDaemonExpected = true;
+    }
+
     @Override
     public String scheduler() {
         return "Slurm";
@@ -85,22 +93,37 @@ public final class SlurmJobs implements AllocationSource {
         List<LinuxProcess> running = daemons.scan(skipCache);
         Map<String, LocalJob> local = processes.jobs(running);
         LinuxProcess slurmd = nodeDaemon(running);
-        // Allocations outlive a restart of slurmd.
         if (slurmd == null
-                && local.isEmpty()
                 && (controller.jobs().isEmpty() || controller.failure().isPresent())) {
+            removeExited(local);
+        }
+        // Allocations outlive a restart of slurmd.
+        boolean isUnused = slurmd == null
+                && local.isEmpty()
+                && (controller.jobs().isEmpty() || controller.failure().isPresent());
+        if (isUnused && (gpus.isEmpty() || !isDaemonExpected)) {
             controller = new ControllerCache();
-            nodeName = Optional.empty();
-            return Allocations.NO_SCHEDULER;
+            return withoutScheduler();
         }
         if (gpus.isEmpty()) {
             return new Allocations(true, List.of(), List.of(), List.of());
         }
         SlurmInstallation slurm = SlurmInstallation.find(root, environment, slurmd);
         controller.update(new SlurmCommands(slurm, runner), local, skipCache, clock.instant());
-        nodeName = controller.node().or(() -> nodeName).or(() -> Optional.of(""));
+        boolean isCutOff = slurmd == null && controller.failure().isPresent();
+        if (isCutOff && isUnused) {
+            return withoutScheduler();
+        }
+        nodeName = isCutOff
+                ? Optional.empty()
+                : controller.node().or(() -> nodeName).or(() -> Optional.of(""));
+        closure = findClosure(slurmd != null);
         Findings findings = new Findings(slurm, gpus);
-        controller.jobs().values().forEach(findings::add);
+        controller.jobs().forEach((id, job) -> {
+            if (!isCutOff || local.containsKey(id)) {
+                findings.add(job);
+            }
+        });
         // Otherwise the known jobs hold all GPUs that are in use, which proves that the others hold none.
         if (controller.failure().isPresent() || controller.hasUnexplainedGpus()) {
             local.forEach((id, job) -> {
@@ -109,7 +132,43 @@ public final class SlurmJobs implements AllocationSource {
                 }
             });
         }
+        holders = List.copyOf(findings.held);
         return findings.result();
+    }
+
+    private void removeExited(Map<String, LocalJob> local) throws IOException {
+        for (Map.Entry<String, LocalJob> job : Map.copyOf(local).entrySet()) {
+            if (processes.hasExited(job.getValue())) {
+                local.remove(job.getKey());
+            }
+        }
+    }
+
+    private Allocations withoutScheduler() {
+        nodeName = Optional.empty();
+        closure = Closure.NONE;
+        holders = List.of();
+        return Allocations.NO_SCHEDULER;
+    }
+
+    private Closure findClosure(boolean hasDaemon) {
+        if (hasDaemon) {
+            return controller.closure();
+        }
+        if (controller.failure().isPresent()) {
+            return Closure.NONE;
+        }
+        return isDaemonExpected ? new Closure(Closure.SILENT, "slurmd isn't running") : controller.closure();
+    }
+
+    /** Why Slurm started no jobs here at the last read. Any thread. */
+    public Closure closure() {
+        return closure;
+    }
+
+    /** The allocations of the last read that don't count as jobs. See {@link SlurmRow#HOLDER}. Any thread. */
+    public List<Reservation> holders() {
+        return holders;
     }
 
     /** Slurm's name of this node at the last read, or the empty string if that is unknown; empty unless Slurm manages its GPUs. Any thread. */
@@ -167,6 +226,7 @@ public final class SlurmJobs implements AllocationSource {
         private final SortedMap<String, Gpu> byFile;
         private final Map<String, GresConf> gresByNode = new HashMap<>();
         private final List<Reservation> identified = new ArrayList<>();
+        private final List<Reservation> held = new ArrayList<>();
         private final List<Reservation> unknown = new ArrayList<>();
         private final List<String> warnings = new ArrayList<>();
 
@@ -185,7 +245,7 @@ public final class SlurmJobs implements AllocationSource {
                     gres(job.node())
                             .indexes(numbers, byFile)
                             .ifPresentOrElse(
-                                    indexes -> identified.add(reservation(job, indexes)),
+                                    indexes -> (job.isHolder() ? held : identified).add(reservation(job, indexes)),
                                     () -> addUnknown(
                                             job.name(), "gres.conf doesn't show which GPUs Slurm numbers " + numbers));
                 } catch (IOException e) {
@@ -241,8 +301,8 @@ public final class SlurmJobs implements AllocationSource {
                     .ifPresent(cause -> warnings.add("Can't query the Slurm controller (" + cause
                             + "). Until it responds, only new batch jobs can be identified. See"
                             + " \"Slurm\" in the manual."));
-            if (!controller.closure().isEmpty()) {
-                unknown.add(Reservation.closed(all, "Slurm: node is " + controller.closure()));
+            if (closure.isClosed()) {
+                unknown.add(Reservation.closed(all, "Slurm: node is " + closure.state()));
             }
             return new Allocations(true, identified, unknown, warnings);
         }

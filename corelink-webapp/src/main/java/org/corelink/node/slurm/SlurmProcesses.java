@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.ProcFiles;
 import org.corelink.node.linux.ProcessTable;
@@ -74,6 +75,17 @@ final class SlurmProcesses {
             }
         }
         return jobs;
+    }
+
+    /** A step daemon stays after its job for as long as it can't report to the controller. */
+    boolean hasExited(LocalJob job) throws IOException {
+        Path cgroup = job.cgroup();
+        return cgroup == null ? children(job).findAny().isEmpty() : !hasTasks(cgroup);
+    }
+
+    private Stream<LinuxProcess> children(LocalJob job) {
+        return job.daemons().stream()
+                .flatMap(pid -> ProcessTable.under(root).get(Long.parseLong(pid)).children().stream());
     }
 
     private static boolean hasTasks(Path job) throws IOException {

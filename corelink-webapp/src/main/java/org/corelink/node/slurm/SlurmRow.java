@@ -1,14 +1,19 @@
 package org.corelink.node.slurm;
 
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntToLongFunction;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.shared.PrintableText;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A job anywhere in Slurm's cluster, as {@code squeue} or {@code sacct} lists it.
@@ -18,6 +23,7 @@ import org.corelink.shared.PrintableText;
  * @param nodes such as {@code ws[1-2]}; empty unless it has started
  * @param reason why it's waiting; empty if Slurm names none
  * @param script the path of its batch script; empty if unknown
+ * @param timeLimit null if it has none, or that is unknown
  */
 public record SlurmRow(
         String id,
@@ -27,7 +33,11 @@ public record SlurmRow(
         String reason,
         String comment,
         String script,
-        SlurmStatus status) {
+        SlurmStatus status,
+        @Nullable Duration timeLimit) {
+    /** The name of a job that only keeps Slurm from giving an unusable GPU to others. Its comment says why. See {@code lib/slurm-gate}. */
+    public static final String HOLDER = "corelink-hold";
+
     public static final Pattern ID = Pattern.compile("[1-9][0-9]{0,9}(?:[_+][0-9]{1,10})?");
 
     /** Both lists start with the fields of a {@link SlurmStatus}, the user, the nodes and the allocated resources. */
@@ -50,7 +60,8 @@ public record SlurmRow(
             "tres-per-task",
             "NumTasks",
             "tres-per-socket",
-            "Command");
+            "Command",
+            "TimeLimit");
 
     static final List<String> SACCT_FIELDS =
             List.of("JobID", "State", "Submit", "Start", "End", "ExitCode", "JobName", "User", "NodeList", "AllocTRES");
@@ -59,6 +70,7 @@ public record SlurmRow(
     private static final Pattern GPUS = Pattern.compile(
             "(?<![^,])(?:gres[:/])?(gpu|shard|mps)(?::(?![0-9]++(?:,|$))[^:=,]++)?(?:[:=]([0-9]{1,4}))?(?=,|$)");
 
+    private static final Pattern LIMIT = Pattern.compile("(?:([0-9]{1,5})-)?(?:([0-9]{1,2}):)?([0-9]{1,2}):[0-9]{2}");
     private static final int MAX_TEXT = 200;
 
     /** Parses lines in which each field ends with the separator. Names and comments can have line breaks, but nobody can guess that. */
@@ -94,7 +106,24 @@ public record SlurmRow(
                         text(field.apply("Reason")),
                         text(field.apply("Comment")),
                         text(field.apply("Command")),
-                        status));
+                        status,
+                        timeLimit(field.apply("TimeLimit"))));
+    }
+
+    /** Slurm has whole minutes. */
+    private static @Nullable Duration timeLimit(String field) {
+        Matcher limit = LIMIT.matcher(field);
+        if (!limit.matches()) {
+            return null;
+        }
+        IntToLongFunction part = group -> Long.parseLong(Objects.requireNonNullElse(limit.group(group), "0"));
+        return Duration.ofDays(part.applyAsLong(1))
+                .plusHours(part.applyAsLong(2))
+                .plusMinutes(part.applyAsLong(3));
+    }
+
+    public boolean isHolder() {
+        return status.name().equals(HOLDER);
     }
 
     private static String text(String field) {

@@ -41,6 +41,7 @@ class ProblemTextTest {
             Map.entry(Detail.SlowPcie.class, "slow-pcie"),
             Map.entry(Detail.SlowPorts.class, "link"),
             Map.entry(Detail.Updates.class, "restart-due"),
+            Map.entry(Detail.SlurmState.class, "slurm-node"),
             Map.entry(Detail.CpuOffload.class, "model-on-cpu"),
             Map.entry(Detail.Certificate.class, "cert"),
             Map.entry(Detail.ClockOffset.class, "clock"),

@@ -51,16 +51,23 @@ public final class ProblemExamples {
 
     private static final Map<ProblemKind, Detail> COMPARED = Map.of(
             ProblemKind.RUN_STALLED,
-                    new Detail.StalledJob(
-                            "anna", "pretrain.py", 11, 12, new Detail.ProcessExit(new ExitReason.Code(1))),
-            ProblemKind.FAILS_JOBS, new Detail.FailingJobs(List.of("anna", "ben")),
-            ProblemKind.CLOCK_SLOW, new Detail.SlowClock(702, 2_398),
-            ProblemKind.PCIE_SLOW, new Detail.SlowPcie(1, 5),
-            ProblemKind.PAUSED, new Detail.FailingJobs(List.of("anna")),
-            ProblemKind.NOT_GIVEN, new Detail.StrayJob("anna", "train.py"),
-            ProblemKind.CARD_DIFFERS, new Detail.Outlier(Detail.Outlier.Metric.LOAD_TEMPERATURE, "86 °C", "64 °C", 7),
+            new Detail.StalledJob("anna", "pretrain.py", 11, 12, new Detail.ProcessExit(new ExitReason.Code(1))),
+            ProblemKind.FAILS_JOBS,
+            new Detail.FailingJobs(List.of("anna", "ben")),
+            ProblemKind.SLURM_CLOSED,
+            new Detail.SlurmState("ws7", "drained", "Kill task failed"),
+            ProblemKind.CLOCK_SLOW,
+            new Detail.SlowClock(702, 2_398),
+            ProblemKind.PCIE_SLOW,
+            new Detail.SlowPcie(1, 5),
+            ProblemKind.PAUSED,
+            new Detail.FailingJobs(List.of("anna")),
+            ProblemKind.NOT_GIVEN,
+            new Detail.StrayJob("anna", "train.py"),
+            ProblemKind.CARD_DIFFERS,
+            new Detail.Outlier(Detail.Outlier.Metric.LOAD_TEMPERATURE, "86 °C", "64 °C", 7),
             ProblemKind.LAST_MINUTE,
-                    new Detail.Outage(Detail.Outage.Symptom.NO_RESPONSE, null, null, null, false, null));
+            new Detail.Outage(Detail.Outage.Symptom.NO_RESPONSE, null, null, null, false, null));
 
     /** The node before its problem. */
     public static final NodeView FIRST = with(gpu(1));
@@ -138,7 +145,15 @@ public final class ProblemExamples {
                 with(new MachineReading(List.of(), List.of(), List.of(new Port("eth0", 1_000, 25_000, 0)), List.of()));
             case RESTART_DUE -> with(new MachineReading(List.of(), List.of(), List.of(), List.of("linux-image-6.8.0")));
             case HELD -> with(gpu(1).with(GpuMetric.UTILIZATION, 0));
-            case RUN_STALLED, FAILS_JOBS, PAUSED, NOT_GIVEN, CARD_DIFFERS, CLOCK_SLOW, PCIE_SLOW, LAST_MINUTE -> WELL;
+            case RUN_STALLED,
+                    SLURM_CLOSED,
+                    FAILS_JOBS,
+                    PAUSED,
+                    NOT_GIVEN,
+                    CARD_DIFFERS,
+                    CLOCK_SLOW,
+                    PCIE_SLOW,
+                    LAST_MINUTE -> WELL;
         };
     }
 

@@ -31,6 +31,7 @@ import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmNode;
+import org.corelink.node.slurm.Closure;
 import org.corelink.node.slurm.SlurmCluster;
 import org.corelink.node.slurm.SlurmRow;
 import org.corelink.node.slurm.SlurmStatus;
@@ -55,7 +56,8 @@ class SlurmIdsTest implements SlurmCluster {
     private static NodeView node(String name) {
         NodeView node = Views.self(Views.node(name, 0));
         return Views.telling(
-                node, node.state().host().with(SlurmNode.SECTION, new SlurmNode(name, QueueEngine.BUILTIN)));
+                node,
+                node.state().host().with(SlurmNode.SECTION, new SlurmNode(name, QueueEngine.BUILTIN, Closure.NONE)));
     }
 
     @Override
@@ -99,7 +101,8 @@ class SlurmIdsTest implements SlurmCluster {
                         time,
                         isPending ? null : time,
                         isPending ? null : time,
-                        new ExitReason.Code(3))));
+                        new ExitReason.Code(3)),
+                null));
     }
 
     private void record(long number, String slurmJob, Duration age) {

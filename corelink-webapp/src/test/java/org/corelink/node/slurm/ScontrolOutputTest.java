@@ -111,13 +111,20 @@ class ScontrolOutputTest {
         "maint,in maintenance",
         "IDLE+DRAIN,drained",
         "IDLE+CLOUD+POWERED_DOWN,''",
+        "idle*,not responding",
+        "MIXED+NOT_RESPONDING,not responding",
         "DOWN+NOT_RESPONDING,down"
     })
     void tellsWhyANodeTakesNoJobs(String state, String closure) throws IOException {
-        assertThat(ScontrolOutput.nodeLine("gpu:1(IDX:0)    " + state))
-                .isEqualTo(new ScontrolOutput.NodeUsage("gpu:1(IDX:0)", 1, closure));
-        assertThat(ScontrolOutput.node("NodeName=vm\n   State=" + state + " ThreadsPerCore=1\n")
+        Closure expected = closure.isEmpty() ? Closure.NONE : new Closure(closure, "Kill task failed");
+
+        assertThat(ScontrolOutput.nodeLine("gpu:1(IDX:0)    " + state + "   Kill task failed"))
+                .isEqualTo(new ScontrolOutput.NodeUsage("gpu:1(IDX:0)", 1, expected));
+        assertThat(ScontrolOutput.nodeLine("gpu:0 " + state + " none").closure())
+                .isEqualTo(new Closure(closure, ""));
+        assertThat(ScontrolOutput.node("NodeName=vm\n   State=" + state
+                                + " ThreadsPerCore=1\n   Reason=Kill task failed [root@2027-01-04]\n")
                         .closure())
-                .isEqualTo(closure);
+                .isEqualTo(expected);
     }
 }

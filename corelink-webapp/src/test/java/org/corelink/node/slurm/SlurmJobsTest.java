@@ -84,6 +84,45 @@ class SlurmJobsTest {
     }
 
     @Test
+    void aHolderIsNoJob() throws Exception {
+        batchJob(7);
+        controller.jobs.put("7", FakeController.job("7", "gpu:1(IDX:2)").replace("=train", "=" + SlurmRow.HOLDER));
+        controller.gresUsed = "gpu:1(IDX:2)";
+
+        assertThat(found()).isEmpty();
+        assertThat(jobs.holders()).containsExactly(job("7", null, 2));
+    }
+
+    @Test
+    void aNodeOfSlurmWithoutItsDaemonHasNoFreeGpus() throws Exception {
+        jobs.expectDaemon();
+
+        assertThat(found()).containsExactly(Reservation.closed(List.of(0, 1, 2, 3), "Slurm: node is not responding"));
+        assertThat(jobs.closure().reason()).isEqualTo("slurmd isn't running");
+    }
+
+    @Test
+    void aNodeThatOnlySubmitsJobsIsNotClosed() throws Exception {
+        jobs.expectDaemon();
+        controller.isDown = true;
+
+        assertThat(read()).isEqualTo(Allocations.NO_SCHEDULER);
+        assertThat(jobs.closure()).isEqualTo(Closure.NONE);
+    }
+
+    @Test
+    void aJobThatOutlivesSlurmKeepsItsGpusUntilItExits() throws Exception {
+        controller.isDown = true;
+        batchJob(7, "SLURM_JOB_GPUS=1");
+        assertThat(found()).flatExtracting(Reservation::gpus).containsExactly(1);
+        assertThat(jobs.nodeName()).isEmpty();
+
+        host.remove(VERSION_1 + "job_7/step_batch");
+
+        assertThat(List.of(found(), found(), found())).allMatch(List::isEmpty);
+    }
+
+    @Test
     void aHostWithoutSlurmRunsNoCommand() throws Exception {
         assertThat(read()).isEqualTo(Allocations.NO_SCHEDULER);
         assertThat(controller.lastCommand).isEmpty();

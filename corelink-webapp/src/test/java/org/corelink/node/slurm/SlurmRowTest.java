@@ -2,8 +2,10 @@ package org.corelink.node.slurm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +20,7 @@ class SlurmRowTest {
 
     private static String pending(String id, String name, String resources) {
         return id + "¦PENDING¦1798618631¦N/A¦N/A¦0¦" + name + "¦anna¦¦cpu=1,node=1¦Resources¦(null)¦" + resources
-                + "¦(null)¦";
+                + "¦(null)¦UNLIMITED¦";
     }
 
     /** The fields are tres-per-job, tres-per-node, NumNodes, tres-per-task, NumTasks and tres-per-socket. */
@@ -40,6 +42,14 @@ class SlurmRowTest {
         assertThat(squeue(pending("7", "train", resources)))
                 .extracting(SlurmRow::gpus)
                 .containsExactly(gpus);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"28-00:00:00,PT672H", "8:30:00,PT8H30M", "5:00,PT5M", "UNLIMITED,", "NOT_SET,"})
+    void readsTheTimeLimit(String text, @Nullable Duration limit) {
+        String line = pending("7", "train", "N/A¦N/A¦1¦N/A¦1¦N/A").replace("UNLIMITED", text);
+
+        assertThat(squeue(line).getFirst().timeLimit()).isEqualTo(limit);
     }
 
     @Test

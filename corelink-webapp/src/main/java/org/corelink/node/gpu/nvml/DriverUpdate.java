@@ -22,15 +22,13 @@ public final class DriverUpdate implements GpuSource {
     /** Samples between two looks. */
     static final int SAMPLES_BETWEEN_LOOKS = 30;
 
-    private static final String LIBRARY = "libnvidia-ml.so.";
     /** The error of the new library in a program that was started after the update. */
     private static final String MISMATCH = "library version mismatch";
 
-    private static final String DELETED = " (deleted)";
     private static final Pattern VERSION = Pattern.compile("\\d+(\\.\\d+)++");
 
     private final GpuSource source;
-    private final Path loadedFiles;
+    private final LoadedLibrary library;
     private final Path moduleVersion;
 
     private int untilNextLook;
@@ -43,17 +41,18 @@ public final class DriverUpdate implements GpuSource {
 
     DriverUpdate(GpuSource source, Path loadedFiles, Path moduleVersion) {
         this.source = source;
-        this.loadedFiles = loadedFiles;
+        this.library = new LoadedLibrary(loadedFiles);
         this.moduleVersion = moduleVersion;
     }
 
     @Override
     public GpuSample sample() {
-        if (untilNextLook-- == 0) {
+        // The first sample loads the library.
+        GpuSample sample = source.sample();
+        if (library.hasChanged() || untilNextLook-- == 0) {
             untilNextLook = SAMPLES_BETWEEN_LOOKS - 1;
             isReplaced = look();
         }
-        GpuSample sample = source.sample();
         boolean isMismatch =
                 String.valueOf(sample.problem()).toLowerCase(Locale.ROOT).contains(MISMATCH);
         boolean isAnswering =
@@ -71,13 +70,7 @@ public final class DriverUpdate implements GpuSource {
     }
 
     private boolean look() {
-        return ProcFiles.read(loadedFiles)
-                .lines()
-                .filter(line -> line.contains(LIBRARY) && line.endsWith(DELETED))
-                .findFirst()
-                .map(line -> Path.of(line.substring(line.indexOf('/'), line.length() - DELETED.length())))
-                .filter(library -> !isSameVersion(library))
-                .isPresent();
+        return library.deleted().filter(file -> !isSameVersion(file)).isPresent();
     }
 
     /** A package can also be installed again. */
@@ -90,9 +83,10 @@ public final class DriverUpdate implements GpuSource {
     /** The name of the library's file ends with its version. */
     private static Optional<String> installedVersion(Path library) {
         try {
-            String name = String.valueOf(
-                    library.resolveSibling(LIBRARY + "1").toRealPath().getFileName());
-            return Optional.of(name.replace(LIBRARY, ""))
+            String name = String.valueOf(library.resolveSibling(LoadedLibrary.NAME + "1")
+                    .toRealPath()
+                    .getFileName());
+            return Optional.of(name.replace(LoadedLibrary.NAME, ""))
                     .filter(version -> VERSION.matcher(version).matches());
         } catch (IOException e) {
             return Optional.empty();

@@ -65,6 +65,16 @@ class DriverUpdateTest {
     }
 
     @Test
+    void theNextSampleShowsAnUpdate() throws IOException {
+        assertThat(source.sample().problem()).isNull();
+        Files.delete(host.resolve("libnvidia-ml.so.570.86.10"));
+        installLibrary("580.95.05");
+        load("libnvidia-ml.so.570.86.10 (deleted)");
+
+        assertThat(source.sample().problem()).isEqualTo(GpuSample.DRIVER_REPLACED);
+    }
+
+    @Test
     void aLostGpuDoesNotHideIt() throws IOException {
         List<Gpu> gpus = List.of(
                 FixedGpus.card(0),
