@@ -26,8 +26,8 @@ final class HelpText {
     private static final int CONTAINER_WIDTH = 24;
 
     private static final List<String> EVERYDAY = List.of(
-            "nodes", "run", "jobs", "logs", "wait", "kill", "rerun", "status", "demo", "serve", "start", "setup",
-            "login");
+            "nodes", "top", "reserve", "run", "jobs", "logs", "wait", "kill", "rerun", "status", "demo", "serve",
+            "setup");
 
     private static final List<String> EXAMPLES = List.of(
             "corelink nodes --search '2 free gpus with 40gb'",

@@ -38,6 +38,8 @@ class HelpTextTest {
                 .contains(
                         "Usage: ./corelink COMMAND",
                         "\n  status ",
+                        "\n  top ",
+                        "\n  reserve ",
                         "\n  run ",
                         "\n  logs ",
                         "\n  kill ",

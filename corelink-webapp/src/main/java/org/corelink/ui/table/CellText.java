@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.corelink.cluster.Column;
 import org.corelink.cluster.GpuStatus;
@@ -26,6 +28,8 @@ public final class CellText {
 
     /** Servers leave out these columns where there is nothing to report. */
     private static final Set<Column> MISSING_IF_NONE = Set.of(Column.TROUBLE, Column.LABEL, Column.RESERVED);
+
+    private static final Pattern JOB_ID = Pattern.compile(" \\(([\\w.-]++/[0-9_+]++)\\)");
 
     private static final long MINUTE = 60;
     private static final long HOUR = 60 * MINUTE;
@@ -138,6 +142,16 @@ public final class CellText {
             return mayBeInUse(row) && row.text(ListedRow.REASON) == null ? UNKNOWN : NONE;
         }
         return value(Column.USER, row);
+    }
+
+    /** Shortens a job's name, so that cutting the cell at its end leaves the ID whole. */
+    static String keepId(String job, int columns) {
+        Matcher id = JOB_ID.matcher(job);
+        if (StyledLine.width(job) <= columns || !id.find()) {
+            return job;
+        }
+        int room = Math.max(0, columns - StyledLine.width(id.group()) - (id.end() < job.length() ? 1 : 0));
+        return room < 2 ? id.group(1) : StyledLine.cut(job.substring(0, id.start()), room) + job.substring(id.start());
     }
 
     private static String job(ListedRow row) {

@@ -216,6 +216,7 @@ public record ClusterTable(
 
     /** Appends a cell and the gap after it. */
     private void append(StyledLine line, Column column, String text, int columns, Style style) {
-        new TextTable(width, look.color()).cell(line, text, columns, CellText.isRightAligned(column, format), style);
+        String shown = column == Column.RUN && width.isPresent() ? CellText.keepId(text, columns) : text;
+        new TextTable(width, look.color()).cell(line, shown, columns, CellText.isRightAligned(column, format), style);
     }
 }

@@ -1,5 +1,6 @@
 package org.corelink.ui.table;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,9 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
             Column.TEMPERATURE,
             Column.POWER,
             Column.SINCE);
+
+    /** These give way, in this order, before a time is cut. */
+    private static final List<Column> EXPENDABLE = List.of(Column.POWER, Column.TEMPERATURE, Column.MODEL);
 
     /** How far texts may be shortened to make room for another column. */
     private static final Map<Column, Integer> MIN_WIDTHS = Map.of(
@@ -97,11 +101,15 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
                 .sorted(Comparator.comparing(
                         column -> !TableColumns.ALWAYS.contains(column) && !sortedBy.contains(column)))
                 .toList();
-        Map<Column, Integer> given = table.fit(
-                columns.stream().filter(column -> column != Column.PROBLEM).toList(),
-                column -> Math.min(
-                        natural(column, rows, format), column == Column.MODEL ? minWidth(column) : TextTable.WHOLE),
-                TableLayout::minWidth);
+        List<Column> wanted = new ArrayList<>(columns);
+        wanted.remove(Column.PROBLEM);
+        Map<Column, Integer> given = fit(table, wanted, rows, format);
+        for (Column column : EXPENDABLE) {
+            if (cutsTimes(given, rows, format) && !sortedBy.contains(column) && wanted.remove(column)) {
+                given.clear();
+                given.putAll(fit(table, wanted, rows, format));
+            }
+        }
         // The start of a GPU type says enough, so it only gets the room that names leave.
         given.computeIfPresent(
                 Column.MODEL,
@@ -114,6 +122,31 @@ public record TableLayout(List<Slot> slots, List<Column> hidden) {
         return new TableLayout(
                 inOrder(withBars(given, table.room(given.values()) + table.gap()), format),
                 columns.stream().filter(column -> !given.containsKey(column)).toList());
+    }
+
+    private static Map<Column, Integer> fit(
+            TextTable table, List<Column> columns, List<ListedRow> rows, TableFormat format) {
+        return table.fit(
+                columns,
+                column -> {
+                    int natural = natural(column, rows, format);
+                    if (column == Column.MODEL) {
+                        return Math.min(natural, minWidth(column));
+                    }
+                    return column == Column.SINCE ? Math.max(natural, longestTime(rows, format)) : natural;
+                },
+                TableLayout::minWidth);
+    }
+
+    private static boolean cutsTimes(Map<Column, Integer> widths, List<ListedRow> rows, TableFormat format) {
+        return widths.getOrDefault(Column.SINCE, TextTable.WHOLE) < longestTime(rows, format);
+    }
+
+    private static int longestTime(List<ListedRow> rows, TableFormat format) {
+        return rows.stream()
+                .mapToInt(row -> StyledLine.width(CellText.of(Column.SINCE, row, format)))
+                .max()
+                .orElse(0);
     }
 
     private static int minWidth(Column column) {

@@ -54,6 +54,38 @@ class TableLayoutTest {
                 .containsExactly(expected);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {80, 90, 100, 110, 120, 140})
+    void noTimeIsCutWhileTheTypeOrTemperatureIsShown(int width) {
+        String times = "11h20m, idle for 1h10m, 7h52m left";
+        ListedRow first = ENTRIES.getFirst();
+        var values = new HashMap<>(first.values());
+        values.put(ListedRow.SHOWN_TIMES, times);
+        values.put(ListedRow.JOB, "llama-sft (ws1/27)");
+
+        TableLayout layout = TableLayout.of(
+                DEFAULT, Set.of(), List.of(new ListedRow(first.node(), values, List.of())), width, TableFormat.GPUS);
+
+        boolean isWhole = layout.slots().stream()
+                .anyMatch(slot -> slot.column() == Column.SINCE && slot.width() >= times.length());
+        assertThat(isWhole).isEqualTo(width >= 110);
+        if (!isWhole) {
+            assertThat(columns(layout)).doesNotContain(Column.MODEL, Column.TEMPERATURE, Column.POWER);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        llama-sft (ws1/27)         | 18 | llama-sft (ws1/27)
+        llama-sft (ws1/27)         | 14 | llam… (ws1/27)
+        llama-sft (ws1/27) ⚑ paper | 19 | llama-sft (ws1/27)…
+        llama-sft (gpu-node-1/270) | 14 | gpu-node-1/270
+        a name (without an ID)     | 10 | a name (w…
+        """)
+    void aJobsNameIsCutBeforeItsId(String job, int columns, String expected) {
+        assertThat(StyledLine.cut(CellText.keepId(job, columns), columns)).isEqualTo(expected);
+    }
+
     @Test
     void wideTerminalShowsAllDefaultColumns() {
         TableLayout layout = TableLayout.of(DEFAULT, Set.of(), ENTRIES, 200, TableFormat.GPUS);
