@@ -8,7 +8,7 @@
   <version>${revision}</version>
   <packaging>pom</packaging>
   <name>CoreLink</name>
-  <description>The console that every machine of a GPU cluster carries itself</description>
+  <description>A dashboard and job queue for the GPUs on a LAN, which runs on every node</description>
   <!-- The documentation comes with the build and is read from there. -->
   <url>${project.baseUri}target/site/</url>
   <inceptionYear>2026</inceptionYear>

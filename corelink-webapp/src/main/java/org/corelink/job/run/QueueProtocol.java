@@ -10,7 +10,7 @@ import org.corelink.shared.Impure;
 import org.corelink.ui.terminal.CommandException;
 import org.corelink.ui.terminal.LocalConnection;
 
-/** Serves the greeting {@code corelink-queue}, with which {@code lib/queue} sends all requests. The manual's protocol page describes them. */
+/** Serves the greeting {@code corelink-queue}, with which {@code lib/queue} sends all requests. {@code JOB-FORMATS.md} describes them. */
 @Impure
 final class QueueProtocol {
     static final String GREETING = "corelink-queue";
