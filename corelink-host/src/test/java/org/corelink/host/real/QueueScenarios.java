@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.corelink.host.real.RealHost.await;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -166,7 +167,13 @@ final class QueueScenarios {
 
             List<String> table =
                     anna("corelink logs --all --tail 1" + sweep).lines().toList();
-            assertThat(table).hasSize(4).allMatch(row -> row.endsWith("attempt 2"));
+            assertThat(table)
+                    .hasSize(4)
+                    .allMatch(row -> row.matches("\\S+ +n=(.) +succeeded +part\\1 on .* attempt 2"));
+            String limits = anna("corelink jobs --json" + sweep);
+            assertThat(RealHost.JSON.readTree(limits).findValues("timeLimitSeconds").stream()
+                            .filter(JsonNode::isNumber))
+                    .hasSize(first.startsWith("slurm/") ? 8 : 0);
             for (RealHost host : List.of(ws1, ws2)) {
                 await(() -> assertThat(host.runAs("anna", "cat project/checkpoints/part*"))
                         .isEqualTo("22"));

@@ -33,6 +33,8 @@ public final class JobNotes {
     private long size;
 
     /**
+     * What a job's owner has noted about it.
+     *
      * @param line the command, which a record only has the beginning of
      * @param hasChanges whether it's a rerun whose settings include its changes, as they do since 0.03.4
      */

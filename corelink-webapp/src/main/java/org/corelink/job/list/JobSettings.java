@@ -45,6 +45,8 @@ public final class JobSettings {
     private final Map<String, Settings> settings = new HashMap<>();
 
     /**
+     * What tells a job from the others.
+     *
      * @param base such as {@code batch=512 seed=1}
      * @param changes such as {@code +--batch 16}
      */

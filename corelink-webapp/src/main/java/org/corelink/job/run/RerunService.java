@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.corelink.job.JobRecord;
 import org.corelink.job.NodeJobs;
+import org.corelink.job.cluster.JobPart;
 import org.corelink.job.queue.QueueEffect.Outcome;
 import org.corelink.job.queue.QueueEffect.Reply;
 import org.corelink.job.queue.QueueEvent;
@@ -56,8 +57,12 @@ final class RerunService {
         if (message.text("state").equals("over")) {
             Optional<String> earlier = rerunAs(message, client);
             if (earlier.isPresent()) {
-                connection.send(QueueProtocol.line("say Note: " + queue.messages.id(number) + " was already rerun as "
-                        + earlier.get() + ". This submits another copy."));
+                String id = job(message, client)
+                        .filter(job -> job.labels().isHandedToSlurm())
+                        .map(job -> JobPart.slurmId(job.labels().slurmJob()))
+                        .orElse(queue.messages.id(number));
+                connection.send(QueueProtocol.line(
+                        "say Note: " + id + " was already rerun as " + earlier.get() + ". This submits another copy."));
             }
         } else if (job(message, client).isPresent()
                 && (!commands.computeIfAbsent(number, _ -> client).equals(client)

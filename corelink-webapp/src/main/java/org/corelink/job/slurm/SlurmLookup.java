@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -55,6 +56,9 @@ public final class SlurmLookup {
 
     /** A record of another node arrives within this time. */
     public static final Duration RECORD_DELAY = Duration.ofSeconds(3);
+
+    /** The reasons of a job that one more usable GPU might start. */
+    private static final Set<String> FOR_GPUS = Set.of("Resources", "Priority", "BeginTime");
 
     private static final Duration PAGE_AGE = Duration.ofSeconds(5);
 
@@ -330,7 +334,8 @@ public final class SlurmLookup {
                 Optional.ofNullable(rows().get(id))
                         .filter(_ -> record.isQueued())
                         .filter(row -> !row.reason().isEmpty())
-                        .map(row -> row.reason() + held.getOrDefault(row.user(), ""))
+                        .map(row -> row.reason()
+                                + (FOR_GPUS.contains(row.reason()) ? held.getOrDefault(row.user(), "") : ""))
                         .orElse(""));
     }
 
