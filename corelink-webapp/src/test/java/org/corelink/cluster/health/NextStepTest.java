@@ -123,6 +123,8 @@ class NextStepTest {
         known.addAll(List.of("corelink", OF_DRIVER.get(vendor)));
         // It comes with the driver on the hosts that can have its alert.
         known.add("nvidia-fabricmanager");
+        // The same goes for Slurm.
+        known.add("scontrol");
         found(INSTALLED, command).map(PACKAGES::get).forEach(known::add);
         if (command.contains("mkdir -p /var/log/journal")) {
             known.add("journal");
