@@ -116,6 +116,7 @@
     'security.html#Roles': 'access.html#Assign_roles',
     'security.html#Tests': 'security.html#Known_limits',
     'slow.html#How_jobs_are_measured': 'job-tracking.html#How_jobs_are_measured',
+    'slurm.html#What_was_tested': 'platforms.html#Tested_systems',
     'sweep.html#Detached_jobs': 'jobs.html#Detached_jobs',
     'sweep.html#Other_nodes': 'jobs.html#Other_nodes',
     'sweep.html#Scripts_and_coding_agents': 'jobs.html#Scripts_and_coding_agents',

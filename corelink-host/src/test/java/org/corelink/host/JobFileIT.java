@@ -130,7 +130,7 @@ class JobFileIT extends SharedQueueHost {
         Files.writeString(folder.resolve(ANNA + "/describe"), """
             use Cwd;
             open(OUT, ">", "$ENV{HOME}/" . shift);
-            print OUT "$_=$ENV{$_}\\0" for grep !/^(_|SHLVL|(.*ENV_)?(CORELINK_RUN|CUDA_).*|CORELINK_JOB_ID|SPT_NOENV|PYTHONUNBUFFERED)$/, sort keys %ENV;
+            print OUT "$_=$ENV{$_}\\0" for grep !/^(_|SHLVL|(.*ENV_)?(CORELINK_RUN|CUDA_).*|CORELINK_JOB_ID|CORELINK_GPU_UUIDS|SPT_NOENV|PYTHONUNBUFFERED)$/, sort keys %ENV;
             print OUT join("\\0", @ARGV, getcwd(), umask(), getpriority(0, 0));
             print OUT grep /^(Max |Cpus_allowed_list|SigIgn|SigBlk)/, map { open(IN, "/proc/self/$_"); <IN> } "limits", "status";
             """);

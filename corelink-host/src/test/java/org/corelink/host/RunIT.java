@@ -249,9 +249,10 @@ class RunIT {
     @ParameterizedTest
     @CsvSource({
         "systemd-run --user train.py, --setenv=CUDA_DEVICE_ORDER=PCI_BUS_ID --setenv=CUDA_VISIBLE_DEVICES=#"
-                + " --setenv=CORELINK_RUN=# --setenv=CORELINK_JOB_ID=corelink-test/# --user train.py",
+                + " --setenv=CORELINK_GPU_UUIDS=GPU-# --setenv=CORELINK_RUN=# --setenv=CORELINK_JOB_ID=corelink-test/#"
+                + " --user train.py",
         "tmux -L lab new -d train.py, -L lab new -eCUDA_DEVICE_ORDER=PCI_BUS_ID -eCUDA_VISIBLE_DEVICES=#"
-                + " -eCORELINK_RUN=# -eCORELINK_JOB_ID=corelink-test/# -d train.py",
+                + " -eCORELINK_GPU_UUIDS=GPU-# -eCORELINK_RUN=# -eCORELINK_JOB_ID=corelink-test/# -d train.py",
         "tmux -L lab attach, -L lab attach"
     })
     void serversGetTheVariablesAsOptions(String command, String arguments) throws Exception {
@@ -261,7 +262,7 @@ class RunIT {
         Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x"));
         words[0] = program.toString();
         assertThat(run(Stream.concat(Stream.of("1", "--"), Stream.of(words)).toArray(String[]::new))
-                        .replaceAll("([=/])[0-9.]+", "$1#"))
+                        .replaceAll("([=/]|GPU-)[0-9.]+", "$1#"))
                 .endsWith(arguments + "\n0");
     }
 

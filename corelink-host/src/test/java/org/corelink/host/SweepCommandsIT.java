@@ -336,9 +336,10 @@ class SweepCommandsIT extends SharedQueueHost {
         List<String> again = lines("corelink rerun " + limited + " " + freed);
         assertThat(node.field(again.get(0), "timeLimitSeconds")).isEqualTo("1");
         assertThat(node.as(ANNA, "corelink wait " + again.get(1))).endsWith("\n0");
-        assertThat(node.as(ANNA, "corelink logs --tail 1 " + limited + " " + freed))
-                .contains("step 1", "--tail 1 " + String.join(",", again))
-                .doesNotContain("time limit");
+        String table = node.as(ANNA, "corelink logs --tail 1 " + limited + " " + freed);
+        assertThat(table).contains("step 1", "For their new results: ").doesNotContain("time limit");
+        String advice = table.lines().findFirst().orElseThrow().replaceFirst(".*results: ", "");
+        assertThat(node.as(ANNA, advice)).contains(again);
     }
 
     @Test
@@ -372,7 +373,7 @@ class SweepCommandsIT extends SharedQueueHost {
                 .anyMatch(line -> line.contains("2 of your own jobs are ahead"));
         lines("0", recipe(recipes, "corelink kill queued", ids) + " --yes");
         node.as("0", "corelink kill " + holder);
-        List<String> again = lines("0", recipe(recipes, "corelink rerun --all", ids) + " --yes 2>/dev/null");
+        List<String> again = lines("0", recipe(recipes, "corelink rerun cause:cancelled", ids) + " --yes 2>/dev/null");
         lines("0", "corelink wait " + String.join(" ", again));
         assertThat(lines("0", recipe(recipes, "corelink logs --all", again)))
                 .map(line -> line.substring(line.lastIndexOf(' ') + 1))

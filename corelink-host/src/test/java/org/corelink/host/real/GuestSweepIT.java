@@ -30,7 +30,7 @@ class GuestSweepIT {
     /** Notes its number, its boot and a checksum of what it got, except its own IDs, start time and GPUs. It runs until the limit has reached its number. */
     private static final String JOB = """
         #!/bin/sh
-        got=$({ printf '%s\\n' "$@"; env | grep -v '^CORELINK_RUN=\\|^CORELINK_RUN_START=\\|^CORELINK_JOB_ID=\\|^CUDA_\\|ENV_C'; umask; ulimit -n; } | cksum)
+        got=$({ printf '%s\\n' "$@"; env | grep -v '^CORELINK_RUN=\\|^CORELINK_RUN_START=\\|^CORELINK_JOB_ID=\\|^CORELINK_GPU_UUIDS=\\|^CUDA_\\|ENV_C'; umask; ulimit -n; } | cksum)
         echo "$1 $(cat /proc/sys/kernel/random/boot_id) $got" >>starts
         sync starts
         [ "$USER$1" != anna3 ] || [ -e /srv/fixed ] || exec tail /dev/zero
