@@ -164,7 +164,8 @@ class DemoIT {
                 readme.stream().filter(each -> each.startsWith("    $ ")).toList()) {
             shown.append(typeAndWait(line.substring("    $ ".length())));
         }
-        for (String line : List.of("jobs failed", "logs demo/2", "rerun failed")) {
+        // Whether demo/12 has failed by now depends on the machine, and its cause must stay in the sweep's row.
+        for (String line : List.of("jobs failed", "logs demo/2", "rerun failed batch-256", "rerun failed batch-512")) {
             shown.append(typeAndWait("./corelink " + line));
         }
         assertThat(shown)

@@ -264,12 +264,13 @@ public record SweepRow(WholeSweep sweep, List<JobEntry> attempts, List<JobEntry>
 
     /** Why its jobs have failed or were cut short, the most frequent first. */
     public List<Cause> causes() {
-        return statuses()
+        return countCauses(statuses()
                 .filter(status -> status.hasFailed()
-                        || (status.result() != null && status.result().isCutShort()))
-                .collect(Collectors.groupingBy(SweepRow::cause, Collectors.counting()))
-                .entrySet()
-                .stream()
+                        || (status.result() != null && status.result().isCutShort())));
+    }
+
+    static List<Cause> countCauses(Stream<JobStatus> failed) {
+        return failed.collect(Collectors.groupingBy(SweepRow::cause, Collectors.counting())).entrySet().stream()
                 .map(cause -> new Cause(cause.getKey(), cause.getValue()))
                 .sorted(Comparator.comparingLong(Cause::count).reversed().thenComparing(Cause::text))
                 .toList();

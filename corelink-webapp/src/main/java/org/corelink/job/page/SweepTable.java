@@ -28,6 +28,7 @@ public final class SweepTable {
             .thenComparing(Comparator.naturalOrder());
 
     private static final int MAX_FINDINGS = 4;
+    private static final int MAX_CAUSES = 3;
 
     /** A longer value gets a column that wraps. */
     private static final int MAX_SHORT_VALUE = 16;
@@ -39,7 +40,7 @@ public final class SweepTable {
     /** {@code key} is for {@link JobOrder}. */
     public record Column(int index, String name, String key, boolean isLong) {}
 
-    /** {@code setting} is such as {@code batch=512}. {@code cause} is empty if the jobs have several. */
+    /** {@code setting} is such as {@code batch=512}. {@code cause} names the most frequent ones with their counts if the jobs have several. */
     public record Finding(String setting, int count, String cause) {}
 
     SweepTable(SweepRow sweep, JobSettings settings) {
@@ -135,10 +136,13 @@ public final class SweepTable {
         if (!explained.addAll(jobs.stream().map(JobEntry::id).toList())) {
             return Optional.empty();
         }
-        List<String> causes = jobs.stream()
-                .map(job -> SweepRow.cause(Objects.requireNonNull(job.status())))
-                .distinct()
-                .toList();
-        return Optional.of(new Finding(setting, jobs.size(), causes.size() == 1 ? causes.getFirst() : ""));
+        List<SweepRow.Cause> causes =
+                SweepRow.countCauses(jobs.stream().map(job -> Objects.requireNonNull(job.status())));
+        String several = causes.stream()
+                .limit(MAX_CAUSES)
+                .map(cause -> cause.count() + " " + cause.text())
+                .collect(Collectors.joining(", "));
+        return Optional.of(new Finding(
+                setting, jobs.size(), causes.size() == 1 ? causes.getFirst().text() : several));
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
@@ -21,6 +22,7 @@ import org.corelink.job.JobResult;
 import org.corelink.job.JobState;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
+import org.corelink.job.cluster.JobNotes.Note;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.cluster.SweepIndex;
 import org.corelink.job.cluster.SweepName;
@@ -28,6 +30,7 @@ import org.corelink.job.cluster.WholeSweep;
 import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
+import org.corelink.job.list.JobSettings;
 import org.corelink.node.usage.ExitReason;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -62,6 +65,33 @@ class SweepRowTest {
 
     private static JobResult exit(int code) {
         return JobResult.of(Exit.of(OptionalInt.of(code << Byte.SIZE), "", false, 0), NOW, NOW);
+    }
+
+    /** Each job's name is its settings. */
+    private List<SweepTable.Finding> findings() {
+        JobList list = list("");
+        JobSettings settings = new JobSettings(
+                list.entries(),
+                list.sweeps(),
+                part -> Optional.of(new Note(NOW, "/", part.record().labels().name(), "train.py", true)),
+                _ -> true);
+        return new SweepTable(sweeps().getFirst(), settings).findings();
+    }
+
+    @Test
+    void valueThatAlwaysFailsIsNamedWithItsCauses() {
+        JobFindings noMemory = JobFindings.NONE.with(new FailureCause(FailureCause.Kind.GPU_OUT_OF_MEMORY, ""));
+        JobFindings diverged = JobFindings.NONE.with(new FailureCause(FailureCause.Kind.EXCEPTION, "ValueError"));
+        Stream.of(1, 2, 3, 4).forEach(lr -> add("anna", "batch=512 lr=" + lr, exit(1), noMemory));
+        Stream.of(8, 16).forEach(batch -> add("anna", "batch=" + batch + " lr=4", exit(1), diverged));
+        assertThat(findings()).as("while nothing has succeeded").isEmpty();
+
+        Stream.of(8, 16).forEach(batch -> add("anna", "batch=" + batch + " lr=1", exit(0), JobFindings.NONE));
+
+        assertThat(findings())
+                .containsExactly(
+                        new SweepTable.Finding("batch=512", 4, "out of GPU memory"),
+                        new SweepTable.Finding("lr=4", 3, "2 ValueError, 1 out of GPU memory"));
     }
 
     private List<SweepRow> sweeps() {
