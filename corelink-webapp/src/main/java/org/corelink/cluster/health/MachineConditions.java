@@ -4,11 +4,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.corelink.node.Detail;
+import org.corelink.node.NodeMetric;
 import org.corelink.node.machine.MachineReading;
 import org.corelink.node.machine.MachineReading.Disk;
 import org.jspecify.annotations.Nullable;
 
-/** The conditions of disks, network ports and updates in the table of problems. Each gives the details of the problem, or null. */
+/** The conditions of memory, disks, network ports and updates in the table of problems. Each gives the details of the problem, or null. */
 final class MachineConditions {
     private static final int LEAST_FREE_PERCENT = 5;
     private static final int PERCENT = 100;
@@ -22,6 +23,10 @@ final class MachineConditions {
 
     private static MachineReading machine(Observation node) {
         return node.state().host().system().machine();
+    }
+
+    static @Nullable Detail memoryLow(Observation node) {
+        return node.state().value(NodeMetric.MEMORY_LOW) == null ? null : Detail.NONE;
     }
 
     /** The disk with the least share of free space. */

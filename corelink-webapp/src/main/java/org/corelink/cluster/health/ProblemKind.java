@@ -316,6 +316,15 @@ public enum ProblemKind {
             "install-service",
             "sudo systemctl enable --now corelink",
             Delays.NONE),
+    RAM_LOW(
+            "ram",
+            "other",
+            Level.WARN,
+            false,
+            ofNode(MachineConditions::memoryLow),
+            "free-memory",
+            "ps -eo rss,user,pid,comm --sort=rss | tail -n 10",
+            Delays.of(ofMinutes(4), ofMinutes(4), ofMinutes(10))),
     DISK_FULL(
             "disk",
             "other",

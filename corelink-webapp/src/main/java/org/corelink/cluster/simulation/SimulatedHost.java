@@ -106,6 +106,7 @@ record SimulatedHost(String bootId, long memoryMiB, long diskMiB, List<Label> la
             case DISK_READ -> steps(load) * 20_000;
             case DISK_WRITTEN -> steps(load) * 1_500 + 100;
             case WAITING -> 0.0;
+            case MEMORY_LOW -> null;
             // These are fields of the node.
             case DRIFT, LINK, LINK_MAX, TRAFFIC, CA_PORT, HTTPS_PORT -> null;
             // A small number that differs between nodes.

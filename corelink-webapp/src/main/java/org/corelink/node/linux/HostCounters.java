@@ -3,6 +3,7 @@ package org.corelink.node.linux;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,8 @@ public record HostCounters(Path proc) {
     private static final Pattern LOAD = Pattern.compile(LOAD_NUMBER + LOAD_NUMBER + LOAD_NUMBER);
     private static final Pattern MEMORY = Pattern.compile(
             "(?ms)^MemTotal:\\s{1,32}([0-9]{1,15}) kB\\n.{0,200}?^MemAvailable:\\s{1,32}([0-9]{1,15}) kB\\n");
+
+    private static final Pattern ZFS_SIZE = Pattern.compile("(?m)^(size|c_min) ++[0-9] ++([0-9]{1,18})$");
 
     /** {@code diskstats} counts 512-byte sectors, whatever the sector size of the disk. */
     private static final int SECTOR_BYTES = 512;
@@ -87,6 +90,14 @@ public record HostCounters(Path proc) {
                 .filter(Matcher::find)
                 .map(kib -> new Memory(Long.parseLong(kib.group(1)), Long.parseLong(kib.group(2))))
                 .filter(memory -> memory.availableKiB <= memory.totalKiB);
+    }
+
+    /** The part of ZFS's cache that it gives up when memory runs out, which the kernel doesn't count as available; 0 without ZFS. */
+    public long reclaimableZfsKiB() {
+        String statistics = ProcFiles.read(proc.resolve("spl/kstat/zfs/arcstats"));
+        Map<String, Long> bytes = new HashMap<>();
+        ZFS_SIZE.matcher(statistics).results().forEach(row -> bytes.put(row.group(1), Long.parseLong(row.group(2))));
+        return Math.max(0, bytes.getOrDefault("size", 0L) - bytes.getOrDefault("c_min", 0L)) / 1_024;
     }
 
     /** Pages that were read again soon after they were dropped; NaN if unknown. */

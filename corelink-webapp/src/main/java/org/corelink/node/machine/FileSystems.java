@@ -62,6 +62,13 @@ record FileSystems(Path root, List<Mount> mounts, List<FstabEntry> fstab) {
         return distinct(mount -> !isReadOnly(mount));
     }
 
+    /** Data loaders fail once it's full. Of several mounts at that place, the last one is visible. */
+    Optional<Mount> sharedMemory() {
+        return mounts.reversed().stream()
+                .filter(mount -> mount.point().equals(MachineReading.SHARED_MEMORY))
+                .findFirst();
+    }
+
     List<Mount> readOnlyDisks() {
         return distinct(FileSystems::isReadOnly);
     }

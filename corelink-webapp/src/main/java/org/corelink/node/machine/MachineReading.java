@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What can need attention on a host besides its GPUs.
  *
- * @param disks local file systems that can be written, by mount point
+ * @param disks local file systems that can be written, by mount point, and then {@link #SHARED_MEMORY}
  * @param hanging network file systems that do not answer
  * @param ports InfiniBand and Ethernet ports that have had a link since the start of the console
  * @param restart packages that need a restart of the host; {@link #UNNAMED} if it is due for another reason
@@ -28,6 +28,8 @@ public record MachineReading(
         MountFaults mountFaults) {
     /** Nothing is known, or nothing needs attention. */
     public static final MachineReading UNKNOWN = new MachineReading(List.of(), List.of(), List.of(), List.of());
+
+    public static final String SHARED_MEMORY = "/dev/shm";
 
     /** Stands for packages that are not named. */
     public static final String UNNAMED = "updates";
@@ -92,6 +94,10 @@ public record MachineReading(
             @Nullable Integer freeInodesPercent) {
         public Disk(String mount, long totalMiB, long freeMiB) {
             this(mount, totalMiB, freeMiB, null);
+        }
+
+        public boolean isSharedMemory() {
+            return mount.equals(SHARED_MEMORY);
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.Mount;
 import org.corelink.node.machine.MachineReading.Disk;
@@ -78,7 +79,10 @@ final class Mounts {
     List<Disk> disks() {
         List<Disk> disks = new ArrayList<>();
         List<Mount> timedOut = new ArrayList<>();
-        for (Mount mount : FileSystems.read(root).disks()) {
+        FileSystems all = FileSystems.read(root);
+        for (Mount mount : Stream.concat(all.disks().stream(), all.sharedMemory().stream())
+                .distinct()
+                .toList()) {
             try {
                 TimedReads.call(Path.of(mount.point()), () -> disk(mount)).ifPresent(disks::add);
             } catch (UnansweredException e) {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.corelink.node.NodeMetric;
@@ -30,6 +31,7 @@ public final class ProcSystem implements Supplier<SystemReading> {
     private final HostCounters counters;
     private final LoggedInUsers users;
     private final Throughput throughput;
+    private final LowMemory lowMemory;
     private int samples;
     private @Nullable Integer userCount;
     private @Nullable String kernel;
@@ -40,6 +42,7 @@ public final class ProcSystem implements Supplier<SystemReading> {
     ProcSystem(Path proc, Path run) {
         counters = new HostCounters(proc);
         throughput = new Throughput(proc, run.resolveSibling("sys"));
+        lowMemory = new LowMemory(counters);
         users = new LoggedInUsers(run, proc);
     }
 
@@ -61,14 +64,15 @@ public final class ProcSystem implements Supplier<SystemReading> {
                         load.fiveMinutes(),
                         NodeMetric.LOAD_15,
                         load.fifteenMinutes())));
-        counters.memory()
-                .ifPresent(memory -> metrics.putAll(Map.of(
-                        NodeMetric.MEMORY_TOTAL,
-                        Math.floor(memory.totalKiB() / KIB_PER_MIB),
-                        NodeMetric.MEMORY_AVAILABLE,
-                        Math.floor(memory.availableKiB() / KIB_PER_MIB))));
+        Optional<HostCounters.Memory> ram = counters.memory();
+        ram.ifPresent(memory -> metrics.putAll(Map.of(
+                NodeMetric.MEMORY_TOTAL,
+                Math.floor(memory.totalKiB() / KIB_PER_MIB),
+                NodeMetric.MEMORY_AVAILABLE,
+                Math.floor(memory.availableKiB() / KIB_PER_MIB))));
         Uptime.read(counters.proc()).ifPresent(uptime -> {
             NodeMetric.UPTIME.put(metrics, uptime.toSeconds());
+            NodeMetric.MEMORY_LOW.put(metrics, lowMemory.update(ram.orElse(null), uptime));
             metrics.putAll(throughput.at(uptime.toMillis() / 1e3));
         });
         if (samples++ % SAMPLES_PER_COUNT == 0) {

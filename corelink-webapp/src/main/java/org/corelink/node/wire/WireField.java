@@ -448,6 +448,7 @@ sealed interface WireField<T> {
                                     AlertFields.CERTIFICATE,
                                     HoursFields.PRICES,
                                     NodeFields.CLOCK_SOURCE,
+                                    MetricFields.of(NodeMetric.MEMORY_LOW),
                                     MetricFields.of(NodeMetric.CPU),
                                     MetricFields.of(NodeMetric.MEMORY_TOTAL),
                                     MetricFields.of(NodeMetric.PROCESS_CPU),

@@ -18,6 +18,7 @@ import org.corelink.node.label.Label;
 import org.corelink.node.link.NetworkLink;
 import org.corelink.node.link.NetworkLink.Duplex;
 import org.corelink.node.machine.MachineReading;
+import org.corelink.node.machine.MachineReading.Disk;
 import org.corelink.node.system.SystemReading;
 import org.corelink.shared.EnumWords;
 import org.corelink.shared.JsonFields;
@@ -96,12 +97,17 @@ final class NodeJson {
     }
 
     private static void machine(JsonFields json, MachineReading machine) {
+        // Scripts add up the disks.
+        machine.disks().stream()
+                .filter(Disk::isSharedMemory)
+                .findFirst()
+                .ifPresent(disk -> json.object("sharedMemory", fields -> disk(fields, disk)));
         json.objects(
                         "disks",
-                        machine.disks(),
-                        (fields, disk) -> fields.text("mount", disk.mount())
-                                .number("totalBytes", Unit.MEMORY.toJson(disk.totalMiB()))
-                                .number("freeBytes", Unit.MEMORY.toJson(disk.freeMiB())))
+                        machine.disks().stream()
+                                .filter(disk -> !disk.isSharedMemory())
+                                .toList(),
+                        NodeJson::disk)
                 .objects(
                         "hangingMounts",
                         machine.hanging(),
@@ -116,6 +122,12 @@ final class NodeJson {
                 .texts("readOnlyMounts", machine.mountFaults().readOnly())
                 .texts("missingMounts", machine.mountFaults().missing())
                 .texts("restartPackages", machine.restart());
+    }
+
+    private static void disk(JsonFields json, Disk disk) {
+        json.text("mount", disk.mount())
+                .number("totalBytes", Unit.MEMORY.toJson(disk.totalMiB()))
+                .number("freeBytes", Unit.MEMORY.toJson(disk.freeMiB()));
     }
 
     private static void origin(JsonFields json, GpuSample.Origin origin) {

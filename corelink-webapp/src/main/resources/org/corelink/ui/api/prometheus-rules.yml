@@ -128,7 +128,7 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "The clock on {{ $labels.host }} is off by more than a second"}
       - alert: CoreLinkProblem
-        expr: max by (site, node, host, gpu, problem) (corelink_node_problem_start_timestamp_seconds{problem=~"memory|xid|recovery|driver-replaced|mount|link|unlisted|run-stalled|stuck-load|read-only|unmounted|fabric|vgpu-license|confidential|nvlink-down|pcie-lanes|slow-pcie|slow-gpu|fails-jobs|slurm-node"})
+        expr: max by (site, node, host, gpu, problem) (corelink_node_problem_start_timestamp_seconds{problem=~"memory|xid|recovery|driver-replaced|mount|link|unlisted|run-stalled|stuck-load|read-only|unmounted|fabric|vgpu-license|confidential|nvlink-down|pcie-lanes|slow-pcie|slow-gpu|fails-jobs|slurm-node|ram"})
         for: 10m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.host }}{{ with $labels.gpu }} GPU {{ . }}{{ end }} needs attention ({{ $labels.problem }})"}

@@ -30,9 +30,10 @@ class NextStepTest {
     private static final Map<GpuVendor, Pattern> WORDS =
             Map.of(GpuVendor.NVIDIA, Pattern.compile("nvidia|nvrm|xid"), GpuVendor.AMD, Pattern.compile("amd|kfd"));
 
-    /** Programs of sudo, coreutils, grep, util-linux and systemd, which each distribution installs. */
+    /** Programs of sudo, coreutils, grep, procps, util-linux and systemd, which each distribution installs. */
     private static final Set<String> EVERYWHERE = Set.of(
             "du",
+            "ps",
             "mkdir",
             "sort",
             "tail",

@@ -109,6 +109,8 @@ public final class ProblemExamples {
                         "6.8.0",
                         "boot-1",
                         List.of()));
+            case RAM_LOW ->
+                telling(new SystemReading(Map.of(NodeMetric.MEMORY_LOW, 60.0), "6.8.0", "boot-1", List.of()));
             case INODES_LOW ->
                 with(new MachineReading(
                         List.of(new Disk("/data", 2_000_000, 1_000_000, 0)), List.of(), List.of(), List.of()));

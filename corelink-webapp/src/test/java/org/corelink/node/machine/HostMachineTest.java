@@ -51,6 +51,21 @@ class HostMachineTest {
                 .containsExactly("/", "/data sets", "/tank");
     }
 
+    @Test
+    void sharedMemoryIsTheLastDiskUnlikeOtherMemoryFileSystems() throws IOException {
+        write("proc/self/mountinfo", """
+            25 1 259:2 / / rw - ext4 /dev/sda2 rw
+            26 25 0:22 / /dev/shm rw - tmpfs tmpfs rw
+            27 26 0:23 / /dev/shm ro - tmpfs shm rw
+            28 25 0:24 / /tmp rw - tmpfs tmpfs rw
+            29 25 8:17 / /usr rw - xfs /dev/sdb1 rw
+            """);
+
+        assertThat(new Mounts(folder).disks())
+                .extracting(MachineReading.Disk::mount)
+                .containsExactly("/", "/usr", "/dev/shm");
+    }
+
     /** The mounts as a service with {@code ProtectSystem=strict} sees them. */
     @Test
     void disksAreListedInsideTheSandboxOfTheService() {

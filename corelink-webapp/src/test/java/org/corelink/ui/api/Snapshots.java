@@ -250,7 +250,9 @@ public final class Snapshots {
                                 "4d5c",
                                 List.of(new Label("gpu-class", "a\"b\\"), new Label("rack", "r3")),
                                 new MachineReading(
-                                                List.of(new Disk("/", 100_000, 50_000)),
+                                                List.of(
+                                                        new Disk("/", 100_000, 50_000),
+                                                        new Disk("/dev/shm", 8_000, 7_000)),
                                                 List.of(new HangingMount("/home", "nas:/home")),
                                                 List.of(new Port("mlx5_0/1", 100_000, 200_000, 2)),
                                                 List.of("libc6"),

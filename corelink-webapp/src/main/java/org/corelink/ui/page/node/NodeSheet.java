@@ -50,7 +50,7 @@ public record NodeSheet(List<FactGroup> groups, List<GpuSheet> gpus) {
     private static final double MILLIS_PER_SECOND = 1_000;
     private static final long MILLIS_PER_MINUTE = 60_000;
 
-    /** The disk as a whole, the processors, the memory, the load and the throughput. */
+    /** The disk as a whole, the processors, the memory, the load and the throughput. Low memory is an alert. */
     private static final Set<NodeMetric> WITH_OWN_FORM = EnumSet.of(
             NodeMetric.CPU,
             NodeMetric.LOAD_1,
@@ -58,6 +58,7 @@ public record NodeSheet(List<FactGroup> groups, List<GpuSheet> gpus) {
             NodeMetric.LOAD_15,
             NodeMetric.MEMORY_TOTAL,
             NodeMetric.MEMORY_AVAILABLE,
+            NodeMetric.MEMORY_LOW,
             NodeMetric.DISK_TOTAL,
             NodeMetric.DISK_FREE,
             NodeMetric.NETWORK_RECEIVED,
