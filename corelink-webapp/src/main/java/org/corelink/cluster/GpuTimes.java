@@ -54,17 +54,21 @@ public record GpuTimes(
         return times.max(Comparator.naturalOrder()).orElse(null);
     }
 
-    /** {@code "12 min"}, {@code "idle for 5 min"}, {@code "48 min left"}: those that are known. */
+    /** {@code "12m"}, {@code "idle for 5m"}, {@code "48m left"}: those that are known, for a terminal's narrow column. */
     public List<String> describe(Function<Duration, String> format) {
+        return describe(format, "%s", "%s left");
+    }
+
+    private List<String> describe(Function<Duration, String> format, String runtimeLabel, String limitLabel) {
         List<String> parts = new ArrayList<>();
         if (runtime != null) {
-            parts.add(format.apply(runtime));
+            parts.add(runtimeLabel.replace("%s", format.apply(runtime)));
         }
         if (idle != null) {
             parts.add("idle for " + format.apply(idle));
         }
         if (timeLeft != null) {
-            parts.add(format.apply(timeLeft) + " left");
+            parts.add(limitLabel.replace("%s", format.apply(timeLeft)));
         }
         return parts;
     }
@@ -75,7 +79,7 @@ public record GpuTimes(
             return Cell.of("");
         }
         GpuTimes times = of(row);
-        List<String> parts = times.describe(GpuTimes::format);
+        List<String> parts = times.describe(GpuTimes::format, "running for %s", "limit in %s");
         row.reservations().stream()
                 .filter(each -> each.end() != null && (!each.job() || times.timeLeft == null))
                 .map(GpuTimes::describeEnd)
@@ -92,7 +96,7 @@ public record GpuTimes(
     }
 
     private static String describeEnd(Reservation reservation) {
-        return (reservation.job() ? "until " : "reserved until ")
+        return (reservation.job() ? "allocated until " : "reserved until ")
                 + Quantity.time(Objects.requireNonNull(reservation.end()));
     }
 

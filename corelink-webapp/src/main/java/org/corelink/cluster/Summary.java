@@ -32,10 +32,10 @@ public final class Summary {
         Total used = new Total(GpuMetric.MEMORY_USED);
         Total memory = new Total(GpuMetric.MEMORY_TOTAL);
         long gpus = 0;
-        long free = 0;
+
         for (NodeView node : online(view).toList()) {
             gpus += node.state().gpus().size();
-            free += node.freeGpus();
+
             for (Gpu gpu : node.state().gpus()) {
                 if (!GpuConditions.isBroken(node.state(), gpu)) {
                     power.add(gpu.reading());
@@ -49,12 +49,16 @@ public final class Summary {
                 .flatMap(node -> node.problems().stream())
                 .anyMatch(problem -> problem.kind() == ProblemKind.DRIVER_FAILS);
         SequencedMap<String, String> figures = new LinkedHashMap<>();
-        figures.put("free", Quantity.count(free));
+        figures.put("free", Quantity.count(freeGpus(view)));
         figures.put("gpus", (hasUnlistedGpus ? AT_LEAST : "") + Quantity.count(gpus));
         figures.put("memory", inWords(used, memory));
         figures.put("power", power.inWords(Quantity::watts));
         figures.put("online", online(view).count() + " / " + view.nodes().size());
         return figures;
+    }
+
+    public static long freeGpus(ClusterView view) {
+        return online(view).mapToLong(NodeView::freeGpus).sum();
     }
 
     /** What follows the number of nodes with alerts. */

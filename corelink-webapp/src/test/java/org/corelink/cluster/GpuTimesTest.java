@@ -51,16 +51,17 @@ class GpuTimesTest {
 
     @Test
     void jobShowsItsRuntimeAndItsTimeLeft() {
-        assertThat(text(running(BUSY, job(0, null)))).isEqualTo("< 1 min");
-        assertThat(text(running(BUSY, job(12, 48)))).isEqualTo("12 min, 48 min left");
-        assertThat(text(running(BUSY, job(51 * 60 + 7, 120)))).isEqualTo("2 d 3 h, 2 h left");
-        assertThat(text(running(BUSY, job(70, 10 * 60 + 30)))).isEqualTo("1 h 10 min, 10 h 30 min left");
+        assertThat(text(running(BUSY, job(0, null)))).isEqualTo("running for < 1 min");
+        assertThat(text(running(BUSY, job(12, 48)))).isEqualTo("running for 12 min, limit in 48 min");
+        assertThat(text(running(BUSY, job(51 * 60 + 7, 120)))).isEqualTo("running for 2 d 3 h, limit in 2 h");
+        assertThat(text(running(BUSY, job(70, 10 * 60 + 30))))
+                .isEqualTo("running for 1 h 10 min, limit in 10 h 30 min");
     }
 
     @Test
     void sharedGpuOnlyHasATimeLeftIfEveryJobHasALimit() {
-        assertThat(text(running(BUSY, job(5, 50), job(20, 10)))).isEqualTo("20 min, 50 min left");
-        assertThat(text(running(BUSY, job(5, 50), job(20, null)))).isEqualTo("20 min");
+        assertThat(text(running(BUSY, job(5, 50), job(20, 10)))).isEqualTo("running for 20 min, limit in 50 min");
+        assertThat(text(running(BUSY, job(5, 50), job(20, null)))).isEqualTo("running for 20 min");
     }
 
     @Test
@@ -84,7 +85,7 @@ class GpuTimesTest {
         assertThat(text(reserved(FREE, new Reservation(List.of(0), "chen", EVENING, "", null, false))))
                 .isEqualTo("reserved until 2026-12-21T18:00Z");
         assertThat(text(reserved(running(BUSY, job(3, null)), Reservation.ofSlurm(List.of(0), "ben", EVENING, "17"))))
-                .isEqualTo("3 min, until 2026-12-21T18:00Z");
+                .isEqualTo("running for 3 min, allocated until 2026-12-21T18:00Z");
         List<Plan> plans = List.of(
                 new Plan(List.of(0), "ben", EVENING.plusSeconds(7_200), EVENING.plusSeconds(9_000), ""),
                 new Plan(List.of(0), "chen", EVENING, EVENING.plusSeconds(3_600), ""),
@@ -117,6 +118,6 @@ class GpuTimesTest {
                 .orElseThrow();
         assertThat(List.of(Column.USER.cell(row), Column.RUN.cell(row), GpuTimes.cell(row)))
                 .extracting(Cell::text)
-                .containsExactly("ben ⚑ anna", "train (ws1/1)", "3 min, reserved until 2026-12-21T18:00Z");
+                .containsExactly("ben ⚑ anna", "train (ws1/1)", "running for 3 min, reserved until 2026-12-21T18:00Z");
     }
 }

@@ -12,6 +12,7 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.corelink.cluster.ClusterView;
+import org.corelink.cluster.Quantity;
 import org.corelink.cluster.Summary;
 import org.corelink.cluster.ViewChange;
 import org.corelink.shared.Impure;
@@ -254,7 +255,9 @@ public final class LivePush implements AutoCloseable {
 
     private Map<String, String> summary(ViewChange change, long nowNanos) {
         if (!Pacing.isSummaryDue(summaryNanos, change.isUrgent(), nowNanos)) {
-            return Map.of();
+            // People compare this one with the rows below it.
+            long free = Summary.freeGpus(change.to());
+            return free == Summary.freeGpus(change.from()) ? Map.of() : Map.of("free", Quantity.count(free));
         }
         summaryNanos = nowNanos;
         return figures(change.to());

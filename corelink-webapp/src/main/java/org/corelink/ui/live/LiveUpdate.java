@@ -40,7 +40,7 @@ import tools.jackson.core.ObjectWriteContext;
  *   "gpus":{"0":{"util":["97%",97],"temp":"71 °C"}}}}}</pre>
  *
  * <p>{@code boot} identifies the run of the server. {@code from} and {@code to} are revisions of the view: a page that shows
- * another revision than {@code from} has missed an update. {@code sum} has all figures of the summary, {@code limits} all
+ * another revision than {@code from} has missed an update. {@code sum} has the summary's figures that are due, {@code limits} all
  * conditions. {@code cells} are those that all GPUs of the node share, {@code row} those of the list of nodes. With the cell
  * {@code trouble} comes its {@code level}, and in the list of nodes the short name of the {@code problem}. {@code severity} is there if the node needs more or less attention than before: the list of nodes
  * is sorted by it. {@code access} is there if the node's {@link NodeAccess} changed, which decides the links and buttons in its row.
@@ -85,7 +85,7 @@ final class LiveUpdate {
      *
      * @param boot identifies this run of the server
      * @param list has the cells of the list of nodes
-     * @param summary all figures of the summary; empty if they are not due
+     * @param summary the figures of the summary that are due
      * @param isOfNodes only with the cells of the list of nodes
      */
     static byte[] encode(

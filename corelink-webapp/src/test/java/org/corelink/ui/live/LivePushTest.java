@@ -19,6 +19,8 @@ import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
 import org.corelink.cluster.ViewChange;
 import org.corelink.gossip.MemberState;
+import org.corelink.node.gpu.Gpu;
+import org.corelink.node.gpu.GpuMetric;
 import org.corelink.ui.live.LivePush.LiveChannel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -159,6 +161,19 @@ class LivePushTest {
                 .containsEntry("online", "0 / 1")
                 .containsEntry("attention", "3")
                 .containsEntry("alerts", "3");
+    }
+
+    @Test
+    void numberOfFreeGpusTravelsWithTheRowThatChangesIt() throws Exception {
+        push.start();
+        NodeView busy = node("a", 0);
+        show(view(1, busy));
+        assertThat(Json.map(update().json().get("sum"))).containsEntry("free", "0");
+
+        Gpu free = busy.state().gpus().getFirst().with(GpuMetric.MEMORY_USED, 0).withFree(true);
+        show(view(2, with(busy, List.of(free), null)));
+
+        assertThat(Json.map(update().json().get("sum"))).containsEntry("free", "1");
     }
 
     @Test
