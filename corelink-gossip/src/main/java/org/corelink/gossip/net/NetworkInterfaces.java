@@ -171,6 +171,16 @@ public final class NetworkInterfaces {
         return NetworkTopology.ofThisHost().isVirtual(name);
     }
 
+    /** Whether an interface is a bridge that only leads to this host's containers and VMs. */
+    public static boolean isGuestBridge(String name) {
+        return NetworkTopology.ofThisHost().isGuestBridge(name);
+    }
+
+    /** The same for another host, of whose interface only the name is known. */
+    public static boolean isNamedLikeGuestBridge(String name) {
+        return NetworkTopology.GUEST_BRIDGE_NAME.matcher(name).lookingAt();
+    }
+
     private static Link link(Nic nic, GossipConfig config) {
         Inet4Address source = config.bindAddress();
         if (source.isAnyLocalAddress()) {

@@ -20,10 +20,14 @@ import org.corelink.shared.RegularFile;
 final class NetworkTopology {
     private static final System.Logger LOG = System.getLogger(NetworkTopology.class.getName());
 
-    /** Names that container engines, CNI plugins and hypervisors give their interfaces. */
-    private static final Pattern GUEST_NAME =
-            Pattern.compile("docker|veth|br-[0-9a-f]{4,12}$|virbr|vnet|tun|tap|podman|cni|cali"
-                    + "|flannel|lxc|cilium_|vxlan\\.calico|ovn-k8s|kube-ipvs");
+    /** Names that container engines and hypervisors give the bridges to their guests. */
+    private static final String BRIDGES = "docker|br-[0-9a-f]{12}$|virbr|podman|cni|lx[cd]|incusbr|flannel";
+
+    static final Pattern GUEST_BRIDGE_NAME = Pattern.compile(BRIDGES);
+
+    /** The same with their ports, tunnels and the interfaces of CNI plugins. */
+    private static final Pattern GUEST_NAME = Pattern.compile(
+            BRIDGES + "|br-[0-9a-f]{4,11}$|veth|vnet|tun|tap|cali|cilium_|vxlan\\.calico|ovn-k8s|kube-ipvs");
 
     /** The kernel nests interfaces no deeper. */
     private static final int MAX_DEPTH = 8;
@@ -69,6 +73,10 @@ final class NetworkTopology {
     /** Whether the interface only leads to containers, VMs or a tunnel. */
     boolean isVirtual(String name) {
         return isVirtual(name, MAX_DEPTH);
+    }
+
+    boolean isGuestBridge(String name) {
+        return has(name, "bridge") && isVirtual(name);
     }
 
     private boolean isVirtual(String name, int depth) {

@@ -151,9 +151,7 @@ public class HostProbe {
     }
 
     private static Stream<Attachment> attachmentsOf(NetworkInterface networkInterface) {
-        String name = networkInterface.getName();
-        boolean isGuestBridge =
-                Files.isDirectory(Path.of("/sys/class/net", name, "bridge")) && NetworkInterfaces.isVirtual(name);
+        boolean isGuestBridge = NetworkInterfaces.isGuestBridge(networkInterface.getName());
         return networkInterface.getInterfaceAddresses().stream()
                 .map(address -> new Attachment(address.getAddress(), address.getNetworkPrefixLength(), isGuestBridge));
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import org.corelink.gossip.net.NetworkInterfaces;
 import org.corelink.host.machine.ClusterPorts.Use;
 import org.corelink.host.machine.Firewall;
 import org.corelink.host.machine.Firewall.Obstacle;
@@ -14,8 +15,6 @@ import org.corelink.shared.text.AddressRange;
 /** What each node's firewall keeps from the other nodes and from browsers. Setup only stops for a port that it needs itself. */
 record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode, boolean hasSlurm) {
     private static final Pattern NETWORK = Pattern.compile("([^\\s=]{1,15})=([0-9.]{7,15}/[0-9]{1,2})");
-    private static final Pattern GUEST_DEVICE =
-            Pattern.compile("docker|br-\\p{XDigit}{12}|virbr|podman|cni|lx[cd]|flannel");
 
     Optional<Obstacle> obstacle(NodeFacts node) {
         List<Firewall> firewalls = Firewall.read(node.get("ufw"), node.get("nft"));
@@ -54,7 +53,7 @@ record FirewallPlan(List<NodeFacts> nodes, Optional<NodeFacts> caNode, boolean h
     static List<Senders> networks(NodeFacts node) {
         return NETWORK.matcher(node.get("networks"))
                 .results()
-                .filter(found -> !GUEST_DEVICE.matcher(found.group(1)).lookingAt())
+                .filter(found -> !NetworkInterfaces.isNamedLikeGuestBridge(found.group(1)))
                 .map(found -> {
                     AddressRange own = AddressRange.read(found.group(2));
                     return Senders.of(found.group(1), AddressRange.around(own.first(), own.prefixBits()));

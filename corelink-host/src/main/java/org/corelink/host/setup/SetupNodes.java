@@ -28,13 +28,8 @@ public final class SetupNodes implements AutoCloseable {
     private final List<String> targets;
 
     @FunctionalInterface
-    interface Step<T> {
-        T run(NodeShell shell) throws SetupException, InterruptedException;
-    }
-
-    @FunctionalInterface
-    interface Question<T> {
-        T ask(NodeFacts node) throws SetupException, InterruptedException;
+    interface Question<N, T> {
+        T ask(N node) throws SetupException, InterruptedException;
     }
 
     @FunctionalInterface
@@ -104,17 +99,8 @@ public final class SetupNodes implements AutoCloseable {
         return Objects.requireNonNull(shells.get(node.target()));
     }
 
-    <T> List<T> onAll(Step<T> step) throws SetupException, InterruptedException {
-        return inParallel(shells.values().stream()
-                .<Callable<T>>map(shell -> () -> step.run(shell))
-                .toList());
-    }
-
-    /** Returns the results in the order of these nodes. */
-    <T> List<T> ask(List<NodeFacts> nodes, Question<T> question) throws SetupException, InterruptedException {
-        return inParallel(nodes.stream()
-                .<Callable<T>>map(node -> () -> question.ask(node))
-                .toList());
+    <T> List<T> onAll(Question<NodeShell, T> question) throws SetupException, InterruptedException {
+        return ask(List.copyOf(shells.values()), question);
     }
 
     void change(List<NodeFacts> nodes, Change change) throws SetupException, InterruptedException {
@@ -124,8 +110,11 @@ public final class SetupNodes implements AutoCloseable {
         });
     }
 
-    /** Lets all tasks finish, and then reports every failure. */
-    private <T> List<T> inParallel(List<Callable<T>> tasks) throws SetupException, InterruptedException {
+    /** Asks them in parallel, and returns the results in their order. It lets all finish, and then reports every failure. */
+    <N, T> List<T> ask(List<N> nodes, Question<N, T> question) throws SetupException, InterruptedException {
+        List<Callable<T>> tasks = nodes.stream()
+                .<Callable<T>>map(node -> () -> question.ask(node))
+                .toList();
         List<T> results = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (Future<T> task : threads.invokeAll(tasks)) {

@@ -13,7 +13,6 @@ import org.corelink.feature.admin.ClusterControl.MemberEntry;
 import org.corelink.gossip.GossipCounters;
 import org.corelink.gossip.GroupKey;
 import org.corelink.gossip.Keyring;
-import org.corelink.gossip.MemberState;
 import org.corelink.gossip.MessageType;
 import org.corelink.gossip.RejectReason;
 import org.corelink.shared.EnumWords;
@@ -76,22 +75,15 @@ final class ClusterCommands {
         if (named.isEmpty()) {
             return CommandResult.failed("No node has the name or ID [" + wanted + "]. Use [list] to see all nodes.");
         }
-        List<MemberEntry> gone = named.stream()
-                .filter(node -> node.state() != MemberState.ONLINE && node.state() != MemberState.SUSPECT)
-                .toList();
-        if (gone.isEmpty()) {
-            return CommandResult.failed("[" + wanted + "] "
-                    + (named.getFirst().state() == MemberState.ONLINE ? "is online" : "was online a moment ago")
-                    + ", so it can't be removed. Stop CoreLink on that node first.");
-        }
+        NodeRemoval removal = new NodeRemoval(cluster, named);
+        List<MemberEntry> gone = removal.gone();
         if (gone.size() > 1) {
             return CommandResult.failed("Several nodes are named [" + wanted + "]. Use one of these IDs instead: "
                     + gone.stream().map(node -> node.id().value()).collect(Collectors.joining(", ")));
         }
-        return cluster.remove(gone.getFirst())
-                ? CommandResult.ok("Removed [" + wanted + "] from this node's list")
-                : CommandResult.failed(
-                        "[" + wanted + "] was seen within the last minute and may come back. Try again in a minute.");
+        return removal.run()
+                .map(obstacle -> CommandResult.failed("[" + wanted + "] " + obstacle))
+                .orElseGet(() -> CommandResult.ok("Removed [" + wanted + "] from this node's list"));
     }
 
     private CommandResult list() {

@@ -1,11 +1,11 @@
 package org.corelink.feature.admin;
 
 import java.util.List;
+import java.util.Optional;
 import org.corelink.auth.access.AuditLog;
 import org.corelink.auth.access.AuditLog.AuditEvent;
 import org.corelink.cluster.ClusterView;
 import org.corelink.cluster.NodeView;
-import org.corelink.gossip.MemberState;
 import org.corelink.shared.Impure;
 import org.corelink.ui.context.Console;
 import org.corelink.ui.context.ConsoleFacts;
@@ -72,17 +72,9 @@ public record RemoveAction(Console console, Caller caller, CommandArguments argu
                     .warn(here + " doesn't list a node named " + name + ".")
                     .exitCode(CommandException.FAILED);
         }
-        for (ClusterControl.MemberEntry node : listed) {
-            if (node.state() == MemberState.ONLINE || node.state() == MemberState.SUSPECT) {
-                throw new CommandException(
-                        CommandException.FAILED, here + ": " + name + " is online. Stop CoreLink on that node first.");
-            }
-            if (!cluster.remove(node)) {
-                throw new CommandException(
-                        CommandException.FAILED,
-                        here + ": " + name
-                                + " was seen within the last minute and may come back. Try again in a minute.");
-            }
+        Optional<String> obstacle = new NodeRemoval(cluster, listed).run();
+        if (obstacle.isPresent()) {
+            throw new CommandException(CommandException.FAILED, here + ": " + name + " " + obstacle.get());
         }
         console.get(AuditLog.class)
                 .record(AuditEvent.of(SYNTAX.verb(), "", caller.person()).with("node", name));

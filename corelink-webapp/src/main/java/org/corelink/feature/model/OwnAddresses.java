@@ -11,8 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.corelink.feature.model.ModelHost.Location;
+import org.corelink.gossip.net.NetworkInterfaces;
 import org.corelink.node.usage.ServedModel.Reach;
 import org.corelink.shared.Impure;
 
@@ -27,18 +27,14 @@ import org.corelink.shared.Impure;
 record OwnAddresses(List<Address> addresses, Function<String, List<InetAddress>> resolver) {
     private static final InetAddress LOCALHOST = InetAddress.ofLiteral("127.0.0.1");
 
-    /** The bridges of container engines and hypervisors, which lead to no other node. */
-    private static final Pattern GUEST_BRIDGE = Pattern.compile(
-            "(?:docker|podman|cni|cni-podman|virbr|lxcbr|lxdbr|incusbr)[0-9]++|docker_gwbridge|br-[0-9a-f]{12}");
-
     OwnAddresses {
         addresses = List.copyOf(addresses);
     }
 
-    /** An IP address, and the name of its interface. */
-    record Address(InetAddress ip, String device) {
+    /** An IP address, and its interface. A bridge to containers or VMs leads to no other node. */
+    record Address(InetAddress ip, String device, boolean isGuestBridge) {
         boolean isInternal() {
-            return ip.isLoopbackAddress() || GUEST_BRIDGE.matcher(device).matches();
+            return ip.isLoopbackAddress() || isGuestBridge;
         }
     }
 
@@ -88,8 +84,10 @@ record OwnAddresses(List<Address> addresses, Function<String, List<InetAddress>>
             List<Address> addresses = new ArrayList<>();
             try {
                 for (NetworkInterface device : Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                    if (device.isUp() || GUEST_BRIDGE.matcher(device.getName()).matches()) {
-                        device.inetAddresses().forEach(ip -> addresses.add(new Address(ip, device.getName())));
+                    boolean isGuestBridge = NetworkInterfaces.isGuestBridge(device.getName());
+                    if (device.isUp() || isGuestBridge) {
+                        device.inetAddresses()
+                                .forEach(ip -> addresses.add(new Address(ip, device.getName(), isGuestBridge)));
                     }
                 }
             } catch (SocketException e) {

@@ -101,7 +101,8 @@ final class FakeModelHost implements ModelHost {
     @Override
     public Location locate(InetAddress bound, List<String> certificateNames) {
         return new OwnAddresses(
-                        List.of(new OwnAddresses.Address(InetAddress.ofLiteral("10.0.0.7"), "eth0")), _ -> List.of())
+                        List.of(new OwnAddresses.Address(InetAddress.ofLiteral("10.0.0.7"), "eth0", false)),
+                        _ -> List.of())
                 .locate(bound, certificateNames);
     }
 }

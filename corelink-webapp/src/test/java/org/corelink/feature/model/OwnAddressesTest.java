@@ -25,7 +25,7 @@ class OwnAddressesTest {
             name -> List.of(InetAddress.ofLiteral(NAMES.getOrDefault(name, "192.0.2.1"))));
 
     private static Address address(String ip, String device) {
-        return new Address(InetAddress.ofLiteral(ip), device);
+        return new Address(InetAddress.ofLiteral(ip), device, device.equals("docker0"));
     }
 
     @ParameterizedTest
