@@ -1,4 +1,4 @@
-# ./verify installs what each suite needs. src/site/markdown/testing.md describes the suites.
+# ./verify installs what each suite needs. corelink-host/src/test/suites.txt describes the suites.
 name: Verify
 
 on:

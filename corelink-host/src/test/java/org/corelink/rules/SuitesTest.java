@@ -74,9 +74,10 @@ class SuitesTest {
     }
 
     @Test
-    void manualListsEverySuite() throws IOException {
-        String manual = Files.readString(ROOT.resolve("src/site/markdown/testing.md"));
-        assertThat(Suites.read(ROOT).names()).allMatch(name -> manual.contains("\n| `" + name + "` |"));
+    void everySuiteIsDescribed() throws IOException {
+        String list = Files.readString(ROOT.resolve("corelink-host/src/test/suites.txt"));
+        assertThat(Suites.read(ROOT).names())
+                .allSatisfy(name -> assertThat(list).containsPattern("\n# .*+\n\\[" + name + "]"));
     }
 
     private static List<Path> testSources() throws IOException {

@@ -9,7 +9,13 @@ import java.util.Objects;
 import org.corelink.job.local.JournalEntry;
 import org.jspecify.annotations.Nullable;
 
-/** Holds back whatever must not happen before the journal has the entries so far. They are released in order. */
+/**
+ * Holds back whatever must not happen before the journal has the entries so far. They are released in order. A write that fails or takes too long
+ * is reported and repeated. It's never rolled back, because it may have reached the disk.
+ *
+ * <p>That leaves one gap. If the disk fails just as a job of {@code run -d --no-wait} starts, the server refuses it. If it then crashes before the
+ * client hears that, the client's retry can find the stored start and print the ID, although the command never ran.
+ */
 final class Confirmations {
     /** A write that takes longer counts as failed, although it can still succeed. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
