@@ -225,7 +225,7 @@ public record JobRecord(
 
     /** Whether it's an allocation that its job has given back to Slurm without starting. No list has it. */
     public boolean wasGivenBack() {
-        return labels.starter() == JobLabels.Starter.SLURM && labels.name().equals(SlurmRow.HOLDER);
+        return labels.name().equals(SlurmRow.HOLDER) && isUnusedAllocation();
     }
 
     public JobRecord with(JobLabels other) {

@@ -8,7 +8,6 @@ import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.DesktopUse;
 import org.corelink.node.gpu.Gpu;
-import org.corelink.node.gpu.GpuMetric;
 import org.corelink.node.gpu.source.StuckLoad;
 import org.corelink.shared.Impure;
 
@@ -34,9 +33,7 @@ final class StuckAfterJob {
 
     /** The availability without what such a reading causes. */
     Availability correct(Gpu gpu, Availability reported) {
-        return indexes.contains(gpu.index())
-                        && StuckLoad.looksStuck(gpu)
-                        && gpu.reading().value(GpuMetric.RECOVERY_ACTION) == null
+        return indexes.contains(gpu.index()) && StuckLoad.isClearedByNextJob(gpu)
                 ? reported.without(Reason.UNLISTED_LOAD, Reason.DESKTOP, Reason.RECENT_USE, Reason.FAULT)
                         .and(DesktopUse.isInTheWay(gpu) ? Availability.of(Reason.DESKTOP) : Availability.FREE)
                 : reported;

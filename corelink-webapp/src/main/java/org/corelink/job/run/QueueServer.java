@@ -86,6 +86,7 @@ public final class QueueServer implements AutoCloseable {
     private final Path restored;
 
     private final LoadedLibrary driver = new LoadedLibrary();
+    private final Object driverCheck = new Object();
 
     private volatile @Nullable Duration opening;
     private volatile boolean isRestoring;
@@ -261,9 +262,12 @@ public final class QueueServer implements AutoCloseable {
     /** Since the last sample, Slurm may have started a job on the GPUs, or the driver may have been updated. Blocks. */
     private void updateBeforeStart() {
         node.renewJobs.run();
-        if (driver.hasChanged()) {
+        // Only one caller learns of a change, so the others must wait for its sample too.
+        synchronized (driverCheck) {
             try {
-                awaitSample();
+                if (driver.hasChanged()) {
+                    awaitSample();
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

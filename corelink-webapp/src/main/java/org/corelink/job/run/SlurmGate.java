@@ -49,14 +49,14 @@ public record SlurmGate(QueueServer queue, AllocationWatch allocations, SlurmJob
             allocation.ifPresent(recorder::onGivenBack);
         }
         List<Integer> indexes = allocation.map(Reservation::gpus).orElse(List.of());
-        Optional<String> obstacle =
-                switch (check) {
-                    case "start" -> awaitUsable(indexes);
-                    // A holder must not keep Slurm from draining the node.
-                    case "hold" ->
-                        obstacle(indexes).filter(_ -> !slurm.closure().isClosed());
-                    default -> Optional.empty();
-                };
+        Optional<String> obstacle = Optional.empty();
+        if (check.equals("start")) {
+            obstacle = awaitUsable(indexes);
+        }
+        // A holder must not keep Slurm from draining the node.
+        if (check.equals("hold") && !slurm.closure().isClosed()) {
+            obstacle = obstacle(indexes);
+        }
         connection.send(RunMessages.setUuids(gpus(indexes))
                 + "set CUDA_VISIBLE_DEVICES="
                 + indexes.stream().map(String::valueOf).collect(Collectors.joining(",")) + "\n"

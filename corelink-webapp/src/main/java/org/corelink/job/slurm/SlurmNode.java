@@ -52,18 +52,19 @@ public record SlurmNode(String name, QueueEngine engine, Closure closure) {
 
     /** The alert of an online node with {@code queue = slurm} that gets no jobs, unless somebody has announced that. */
     public static Optional<FoundProblem> problem(NodeView node, Instant now) {
-        return of(node).filter(_ -> isEngineOf(node) && node.membership() == MemberState.ONLINE)
-                .filter(slurm ->
-                        slurm.closure.isClosed() && !slurm.closure.state().equals(Closure.PLANNED))
-                .filter(_ -> node.maintenance(now).isEmpty())
-                .map(slurm -> new FoundProblem(
-                        node.id(),
-                        new Problem(
-                                ProblemKind.SLURM_CLOSED,
-                                null,
-                                null,
-                                new Detail.SlurmState(slurm.name, slurm.closure.state(), slurm.closure.reason()),
-                                node.name())));
+        SlurmNode slurm = of(node).orElse(null);
+        if (slurm == null || !isEngineOf(node) || node.membership() != MemberState.ONLINE) {
+            return Optional.empty();
+        }
+        Closure closure = slurm.closure;
+        boolean isAnnounced =
+                closure.state().equals(Closure.PLANNED) || node.maintenance(now).isPresent();
+        if (!closure.isClosed() || isAnnounced) {
+            return Optional.empty();
+        }
+        Detail detail = new Detail.SlurmState(slurm.name, closure.state(), closure.reason());
+        return Optional.of(
+                new FoundProblem(node.id(), new Problem(ProblemKind.SLURM_CLOSED, null, null, detail, node.name())));
     }
 
     private byte[] write() {

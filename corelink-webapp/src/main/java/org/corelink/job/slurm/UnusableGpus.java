@@ -6,7 +6,6 @@ import org.corelink.cluster.NodeView;
 import org.corelink.node.gpu.Availability;
 import org.corelink.node.gpu.Availability.Reason;
 import org.corelink.node.gpu.Gpu;
-import org.corelink.node.gpu.GpuMetric;
 import org.corelink.node.gpu.GpuSample;
 import org.corelink.node.gpu.source.StuckLoad;
 
@@ -41,7 +40,7 @@ public record UnusableGpus(NodeView node) {
     private Optional<Reason> reason(Gpu gpu) {
         Availability availability = node.availability(gpu).withoutReservations().without(Reason.RECENT_USE);
         // The next job clears a utilization that was left at 100%, and a load without memory is the last job's.
-        if (StuckLoad.looksStuck(gpu) && gpu.reading().value(GpuMetric.RECOVERY_ACTION) == null) {
+        if (StuckLoad.isClearedByNextJob(gpu)) {
             availability = availability.without(Reason.DESKTOP, Reason.FAULT);
         }
         return availability.without(Reason.UNLISTED_LOAD).reason();

@@ -199,6 +199,14 @@ public record LinuxProcess(Path directory) {
                 .toList();
     }
 
+    /** Whether it's known to have no children. Some kernels don't list them. */
+    public boolean hasNoChildren() {
+        Path ofMainThread =
+                directory.resolve("task").resolve(Long.toString(pid())).resolve("children");
+        return Files.notExists(directory)
+                || (Files.isReadable(ofMainThread) && children().isEmpty());
+    }
+
     /** Its first 1,024 threads; empty if unknown. */
     public List<LinuxProcess> threads() {
         return ProcFiles.list(directory.resolve("task"), "*").stream()

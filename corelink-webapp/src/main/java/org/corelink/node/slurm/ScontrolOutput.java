@@ -84,10 +84,11 @@ final class ScontrolOutput {
 
     private static NodeUsage usage(String used, String state, String reason) {
         String closure = closure(state.toLowerCase(Locale.ROOT));
-        return new NodeUsage(
-                used,
-                units(gpuItems(used)),
-                closure.isEmpty() ? Closure.NONE : new Closure(closure, reason.equals("none") ? "" : reason));
+        long units = units(gpuItems(used));
+        if (closure.isEmpty()) {
+            return new NodeUsage(used, units, Closure.NONE);
+        }
+        return new NodeUsage(used, units, new Closure(closure, reason.equals("none") ? "" : reason));
     }
 
     /** The state can be {@code draining}, {@code down*} or {@code idle+drain}. POWERED_DOWN is only about saving energy. */

@@ -93,14 +93,13 @@ public final class SlurmJobs implements AllocationSource {
         List<LinuxProcess> running = daemons.scan(skipCache);
         Map<String, LocalJob> local = processes.jobs(running);
         LinuxProcess slurmd = nodeDaemon(running);
-        if (slurmd == null
-                && (controller.jobs().isEmpty() || controller.failure().isPresent())) {
+        // Allocations outlive a restart of slurmd.
+        boolean isAbandoned = slurmd == null
+                && (controller.jobs().isEmpty() || controller.failure().isPresent());
+        if (isAbandoned) {
             removeExited(local);
         }
-        // Allocations outlive a restart of slurmd.
-        boolean isUnused = slurmd == null
-                && local.isEmpty()
-                && (controller.jobs().isEmpty() || controller.failure().isPresent());
+        boolean isUnused = isAbandoned && local.isEmpty();
         if (isUnused && (gpus.isEmpty() || !isDaemonExpected)) {
             controller = new ControllerCache();
             return withoutScheduler();
@@ -118,7 +117,11 @@ public final class SlurmJobs implements AllocationSource {
                 ? Optional.empty()
                 : controller.node().or(() -> nodeName).or(() -> Optional.of(""));
         closure = findClosure(slurmd != null);
-        Findings findings = new Findings(slurm, gpus);
+        return identify(new Findings(slurm, gpus), local, isCutOff);
+    }
+
+    /** Without slurmd and the controller, only the jobs that still have processes count. */
+    private Allocations identify(Findings findings, Map<String, LocalJob> local, boolean isCutOff) {
         controller.jobs().forEach((id, job) -> {
             if (!isCutOff || local.containsKey(id)) {
                 findings.add(job);

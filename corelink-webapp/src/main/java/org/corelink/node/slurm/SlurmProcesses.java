@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.corelink.node.linux.LinuxProcess;
 import org.corelink.node.linux.ProcFiles;
 import org.corelink.node.linux.ProcessTable;
@@ -80,12 +79,12 @@ final class SlurmProcesses {
     /** A step daemon stays after its job for as long as it can't report to the controller. */
     boolean hasExited(LocalJob job) throws IOException {
         Path cgroup = job.cgroup();
-        return cgroup == null ? children(job).findAny().isEmpty() : !hasTasks(cgroup);
-    }
-
-    private Stream<LinuxProcess> children(LocalJob job) {
+        if (cgroup != null) {
+            return !hasTasks(cgroup);
+        }
         return job.daemons().stream()
-                .flatMap(pid -> ProcessTable.under(root).get(Long.parseLong(pid)).children().stream());
+                .allMatch(
+                        pid -> ProcessTable.under(root).get(Long.parseLong(pid)).hasNoChildren());
     }
 
     private static boolean hasTasks(Path job) throws IOException {

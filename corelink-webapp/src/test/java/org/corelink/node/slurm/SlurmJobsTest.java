@@ -123,6 +123,17 @@ class SlurmJobsTest {
     }
 
     @Test
+    void withoutCgroupsOnlyAnEmptyListOfChildrenProvesAnExit() throws Exception {
+        controller.isDown = true;
+        host.daemon(20, "slurmstepd", "slurmstepd: [12.batch]").write("proc/20/task/20/comm", "slurmstepd\n");
+        assertThat(found()).containsExactly(unidentified("12"));
+
+        host.write("proc/20/task/20/children", "");
+
+        assertThat(found()).isEmpty();
+    }
+
+    @Test
     void aHostWithoutSlurmRunsNoCommand() throws Exception {
         assertThat(read()).isEqualTo(Allocations.NO_SCHEDULER);
         assertThat(controller.lastCommand).isEmpty();

@@ -92,6 +92,11 @@ public final class StuckLoad implements GpuSource {
                 && isMemoryNearlyEmpty(reading);
     }
 
+    /** Whether it looks stuck, and needs no more than the next CUDA context to clear that. */
+    public static boolean isClearedByNextJob(Gpu gpu) {
+        return looksStuck(gpu) && gpu.reading().value(GpuMetric.RECOVERY_ACTION) == null;
+    }
+
     private static boolean drawsWorkingPower(GpuReading reading) {
         Integer watts = reading.powerWatts();
         Integer limit = reading.powerLimitWatts();
