@@ -3,16 +3,6 @@
 # shellcheck source=corelink-host/src/test/resources/user-scripts/facts.sh
 source "${0%/*}/facts.sh"
 
-# output_of OPTION... -- COMMAND...: runs a detached job, and prints its log.
-output_of() {
-    local id
-    id=$(corelink run -d "$@") || return
-    corelink wait "$id" >/dev/null
-    corelink logs "$id"
-}
-
-silent() { "$@" >/dev/null; }
-
 text 'braces without --param' output_of -- echo '{lr}' '{}'
 # shellcheck disable=SC2016 # the job's variables
 allocation=(sh -c 'echo "${XLA_PYTHON_CLIENT_PREALLOCATE-unset} ${TF_FORCE_GPU_ALLOW_GROWTH-unset}"')

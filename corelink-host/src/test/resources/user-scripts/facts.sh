@@ -29,6 +29,16 @@ sorted() { "$@" | sort; }
 
 names() { "$@" | jq -r '[.jobs[].name] | sort[]'; }
 
+# output_of OPTION... -- COMMAND...: runs a detached job, and prints its log.
+output_of() {
+    local id
+    id=$(corelink run -d "$@") || return
+    corelink wait "$id" >/dev/null
+    corelink logs "$id"
+}
+
+silent() { "$@" >/dev/null; }
+
 # await SEARCH: polls until a job matches. Unlike wait, this doesn't count as having seen a result.
 await() {
     local deadline=$((SECONDS + 30))

@@ -81,8 +81,12 @@ final class GpuHost implements AutoCloseable {
 
     /** Restarts the server with this build. */
     void upgrade() throws IOException {
+        restartWith(AssembledImage.FOLDER);
+    }
+
+    void restartWith(Path other) throws IOException {
         stopConsole();
-        image = AssembledImage.FOLDER;
+        image = other;
         startConsole();
     }
 

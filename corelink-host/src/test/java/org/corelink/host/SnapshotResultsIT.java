@@ -56,6 +56,10 @@ class SnapshotResultsIT {
         mkdir ck; echo 0 >ck/a; echo 0 >m.pt; snap sh -c 'rm -r ck m.pt'; move | ck/a:0 m.pt:0
         echo 0 >m.pt; snap sh -c 'mkdir ck; mv m.pt ck/old'; move; test ! -L ck/old | ck/old:0
         mkdir ck; echo 0 >ck/a; snap sh -c 'mv ck old.pt; mkdir ck; echo 1 >ck/a'; move | ck/a:1 old.pt/a:0
+        snap sh -c 'echo 1 >note; echo 2 >>table.csv'; git tag v1; snap sh -c 'git describe --tags; cat note table.csv'; copies | v1 1 head 2 2
+        snap sh -c 'echo 1 >note'; git checkout -qb b; snap true; git tag v1; snap cat note | 1
+        busy 'mkdir ck; echo 1 >ck/a'; git checkout -qb b; snap sh -c 'echo 2 >>ck/a'; finish | ck/a:1 ck/a:2
+        echo one >src/model.py; snap touch note; git tag v1; echo two >src/model.py; snap ls | src table.csv
         snap echo $PWD/ck $PWD/ck/a/b --to=$PWD/m.pt $PWD/new | ~/project/ck ~/project/ck/a/b --to=~/project/m.pt ~/project/COPY/new
         """)
     void resultsReachTheProject(String script, String printed) throws Exception {

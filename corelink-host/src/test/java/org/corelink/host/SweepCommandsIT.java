@@ -95,9 +95,12 @@ class SweepCommandsIT extends SharedQueueHost {
         assertThat(node.as(ANNA, "corelink rerun --yes failed" + whole)).endsWith("\n1");
         assertThat(node.as(ANNA, "corelink logs " + fixed)).contains("corelink logs --all " + fixed);
         assertThat(node.as(ANNA, "corelink logs " + ids.getFirst())).isEqualTo("1 1\n0");
-        assertThat(node.as(ANNA, "corelink rerun " + fixed + " --arg --batch 1"))
-                .contains("Write --args")
-                .endsWith("\n2");
+        assertThat(node.as(
+                        ANNA,
+                        "corelink rerun " + fixed + " --arg --batch "
+                                + ids.getFirst().replaceFirst(".*/", "")))
+                .contains("write --args")
+                .endsWith("\n0");
     }
 
     @Test

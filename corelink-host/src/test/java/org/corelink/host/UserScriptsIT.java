@@ -8,6 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.corelink.host.release.Artifacts;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsMachinePids;
@@ -24,12 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @NeedsRoot
 @NeedsMachinePids
-@NeedsPrograms({"gcc", "curl", "jq"})
-@Prerequisites({"a50f5de9", "6a7261e4", "7349f959"})
+@NeedsPrograms({"gcc", "curl", "jq", "git"})
+@Prerequisites({"a50f5de9", "6a7261e4", "7349f959", "4a5e157f1"})
 class UserScriptsIT {
     private static final String OLDER = "a50f5de9";
     private static final String LATEST = "6a7261e4";
     private static final String NEWEST = "7349f959";
+    private static final String V0033 = "4a5e157f1";
     private static final String USER = AdministratorAccount.NAME;
     private static final String TOKEN = "0123456789abcdef".repeat(4);
 
@@ -49,6 +54,8 @@ class UserScriptsIT {
     private static List<String> afterChanges;
     private static String turnsBefore;
     private static String turnsAfter;
+    private static Facts from0033;
+    private static Facts backTo0033;
 
     /** What the scripts got from a build, and then from this build with that one's data. */
     private record Facts(List<String> own, List<String> upgraded) {}
@@ -58,22 +65,80 @@ class UserScriptsIT {
         try (var _ = AdministratorAccount.create()) {
             shell("cp -r src/test/resources/user-scripts \"$0\"", directory);
             Path image = AssembledImage.copyForEverybody(directory);
-            try (Node node = new Node(directory.resolve(OLDER), copy(OLDER, directory))) {
-                older = node.run(OLDER);
-            }
-            latest = runAndUpgrade(directory.resolve(LATEST), copy(LATEST, directory), image);
+            Path olderImage = copy(OLDER, directory);
+            Path latestImage = copy(LATEST, directory);
             Path newestImage = copy(NEWEST, directory);
-            newest = runAndUpgrade(directory.resolve(NEWEST), newestImage, image);
-            current = runAndUpgrade(directory.resolve("current"), image, image);
-            try (Node node = new Node(directory.resolve("before"), newestImage)) {
-                beforeChanges = node.run(NEWEST);
-                turnsBefore = node.startOrderBehindSuspendedRun();
-            }
-            try (Node node = new Node(directory.resolve("after"), image)) {
-                afterChanges = node.run(NEWEST);
-                turnsAfter = node.startOrderBehindSuspendedRun();
+            Path image0033 = copy(V0033, directory);
+            // Each node has a network and a home of its own, and mostly waits.
+            inParallel(List.of(
+                    () -> from0033 = runAndChange(directory.resolve("from"), image0033, image),
+                    () -> backTo0033 = runAndChange(directory.resolve("back"), image, image0033),
+                    () -> latest = runAndUpgrade(directory.resolve(LATEST), latestImage, image),
+                    () -> newest = runAndUpgrade(directory.resolve(NEWEST), newestImage, image),
+                    () -> current = runAndUpgrade(directory.resolve("current"), image, image),
+                    () -> {
+                        try (Node node = new Node(directory.resolve(OLDER), olderImage)) {
+                            return older = node.run(OLDER);
+                        }
+                    },
+                    () -> {
+                        try (Node node = new Node(directory.resolve("before"), newestImage)) {
+                            beforeChanges = node.run(NEWEST);
+                            return turnsBefore = node.startOrderBehindSuspendedRun();
+                        }
+                    },
+                    () -> {
+                        try (Node node = new Node(directory.resolve("after"), image)) {
+                            afterChanges = node.run(NEWEST);
+                            return turnsAfter = node.startOrderBehindSuspendedRun();
+                        }
+                    }));
+        }
+    }
+
+    private static void inParallel(List<Callable<Object>> tasks) throws Exception {
+        try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+            for (Future<Object> task : threads.invokeAll(tasks)) {
+                task.get();
             }
         }
+    }
+
+    /** Each of these was a wrong result with 0.03.3. New fields don't count. */
+    @Test
+    void onlyTheListedResultsHaveChangedSince0033() {
+        assertThat(from0033.own)
+                .contains("wait for a sweep: exit code 1", "file of an earlier job on another branch: prints 1");
+        assertThat(from0033.own)
+                .filteredOn(fact -> !backTo0033.own.contains(fact))
+                .map(fact -> fact.substring(0, fact.indexOf(':')))
+                .containsOnly(
+                        "table of reruns",
+                        "table of a shared log",
+                        "upload in a trap",
+                        "new ignored file in the project");
+        assertThat(String.join("\n", backTo0033.own))
+                .contains(
+                        "seed=1 +--batch 16 succeeded",
+                        "n=1 succeeded result 1",
+                        "upload in a trap: exit code 0",
+                        "new ignored file in the project: prints 1");
+    }
+
+    @Test
+    void sweepsAndSnapshotsGoOnAfterAnUpgradeAndADowngrade() {
+        assertThat(List.of(from0033.upgraded, backTo0033.upgraded))
+                .allSatisfy(facts -> assertThat(facts)
+                        .containsExactly(
+                                "queued snapshots: exit code 0",
+                                "queued snapshots: prints ",
+                                "their table: exit code 0",
+                                "their table: prints  n=1 succeeded queued kept-1 |  n=2 succeeded queued kept-2",
+                                "reruns of snapshots: exit code 0",
+                                "reruns of snapshots: prints ",
+                                "their results: exit code 0",
+                                "their results: prints first crashed-1 | fixed crashed-1 | first crashed-2 |"
+                                        + " fixed crashed-2 | queued kept-1 | queued kept-2"));
     }
 
     /** This also covers 0.03.0, because the later release stands where they differ. */
@@ -159,6 +224,15 @@ class UserScriptsIT {
             node.host.upgrade();
             node.image = to;
             return new Facts(own, node.run("after-upgrade"));
+        }
+    }
+
+    private static Facts runAndChange(Path directory, Path from, Path to) throws Exception {
+        try (Node node = new Node(directory, from)) {
+            List<String> own = node.run(V0033, V0033 + "-leave");
+            node.host.restartWith(to);
+            node.image = to;
+            return new Facts(own, node.run(V0033 + "-use"));
         }
     }
 

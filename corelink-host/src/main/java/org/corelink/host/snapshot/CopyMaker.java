@@ -51,7 +51,7 @@ record CopyMaker(CopyWriter writer, String uid) {
             new CopyLinks(copy).update(entries);
         } else {
             writer.write(copy, entries, git.commit());
-            if (former.isEmpty()) {
+            if (former.isEmpty() && !continueFromSameCode(copy, entries)) {
                 noteWaitingResults(copy);
             }
         }
@@ -79,6 +79,28 @@ record CopyMaker(CopyWriter writer, String uid) {
         throw new SnapshotException("Can't run sha1sum: " + reason + ". Check that coreutils is installed.");
     }
 
+    /** Returns whether the copy has got files of earlier jobs. */
+    private boolean continueFromSameCode(Copy copy, SortedMap<String, Entry> entries) throws SnapshotException {
+        Optional<Copy> earlier = new SameCode(copy, entries).findEarlier(this::isOwn);
+        if (earlier.isEmpty()) {
+            return false;
+        }
+        SortedMap<String, String> targets = new Inheritance(copy, earlier.get()).targets();
+        if (!targets.isEmpty()) {
+            new CopyLinks(copy).inherit(earlier.get(), targets);
+        }
+        return !targets.isEmpty();
+    }
+
+    private boolean isOwn(Copy copy) {
+        try {
+            return uid.equals(String.valueOf(Files.getAttribute(Disk.path(copy.directory()), "unix:uid")));
+        } catch (IOException e) {
+            // It has just been deleted.
+            return false;
+        }
+    }
+
     /** A new copy's jobs would silently start without them. One example is enough. */
     private void noteWaitingResults(Copy copy) {
         for (String name : copy.tree().list(Names.parent(copy.directory()))) {
@@ -96,9 +118,8 @@ record CopyMaker(CopyWriter writer, String uid) {
     /** Git refuses to look into another user's copy. */
     private List<String> waitingResults(Copy copy) {
         try {
-            boolean isOwn = uid.equals(String.valueOf(Files.getAttribute(Disk.path(copy.directory()), "unix:uid")));
-            return isOwn && copy.isInUse() ? new ResultPlan(copy).movedPaths() : List.of();
-        } catch (IOException | SnapshotException e) {
+            return isOwn(copy) && copy.isInUse() ? new ResultPlan(copy).movedPaths() : List.of();
+        } catch (SnapshotException e) {
             // It was deleted or damaged, which its own jobs report.
             return List.of();
         }

@@ -52,15 +52,6 @@ record RerunChange(List<String> options) {
                         .flatMapToInt(String::chars)
                         .noneMatch(letter -> Character.isISOControl(letter) || letter == '\uFFFD'),
                 "A change must be UTF-8 text without control characters. Submit the job with corelink run -d.");
-        boolean endsWithOption = given.values(ARG).stream()
-                .reduce((_, last) -> last)
-                .filter(last -> last.startsWith("-"))
-                .isPresent();
-        require(
-                !endsWithOption
-                        || given.words().size() < 2
-                        || !given.words().getLast().matches("[0-9]++"),
-                "--arg only takes one word, so the number after it would be another job. Write --args.");
         require(
                 given.get(GPUS).orElse("1").matches("[1-9][0-9]{0,2}"),
                 "--gpus takes a number of GPUs, such as --gpus 2.");
@@ -96,12 +87,26 @@ record RerunChange(List<String> options) {
             return Optional.of(
                     "Warning: --env sets one variable, whose value includes the comma. For several, repeat --env.");
         }
+        if (mayTakeValueForJob(given)) {
+            return Optional.of(
+                    "Warning: --arg only takes one word, so " + given.words().getLast()
+                            + " is a job too. If it's a value, kill that job's rerun, and write --args.");
+        }
         return given.values(ARGS).stream()
                 .filter(word -> word.startsWith("--")
                         && JobSyntax.RERUN.option(word.split("=", 2)[0]).isPresent())
                 .findFirst()
                 .map(word -> "Warning: " + word
                         + " follows --args, so it goes to the job. If it's meant for corelink, put it before --args.");
+    }
+
+    /** As in {@code rerun 3 --arg --batch 16}. */
+    private static boolean mayTakeValueForJob(CommandArguments given) {
+        List<String> arguments = given.values(ARG);
+        if (arguments.isEmpty() || given.words().size() < 2) {
+            return false;
+        }
+        return arguments.getLast().startsWith("-") && given.words().getLast().matches("[0-9]++");
     }
 
     private static void require(boolean isValid, String message) throws CommandException {
