@@ -1,31 +1,12 @@
 #!/bin/bash
 # The same as 7349f959.sh for setup and for two nodes. An admin runs it on ws1, with the package unpacked in /srv/app.
-# shellcheck source=corelink-host/src/test/resources/user-scripts/facts.sh
-source "${0%/*}/facts.sh"
+# shellcheck source=corelink-host/src/test/resources/user-scripts/cluster-facts.sh
+source "${0%/*}/cluster-facts.sh"
 
 readonly ALERTS=/var/lib/corelink/data/ws1/alerts COPIED_ALERTS=/var/lib/corelink/data/ws2/alerts ISSUED=/var/lib/corelink/issued
 
-quiet() { "$@" >&2; }
-
-setup() {
-    local command=/srv/app/opt/corelink/bin/corelink
-    CORELINK_COMMAND=$command quiet "$command" setup --yes --package /srv/corelink.deb ws1 ws2
-}
-
-# shellcheck disable=SC2029 # The words are quoted for the other shell.
-on_ws2() { ssh ws2 sudo "${@@Q}"; }
-
 # node_of OPTION...: submits a job, and prints the node that got it.
 node_of() { corelink run -d --name placed "$@" | cut -d / -f 1; }
-
-# await_gpus COUNT SEARCH...
-await_gpus() {
-    local deadline=$((SECONDS + 120))
-    until (($(corelink nodes --json "${@:2}" | jq '.rows | length') == $1)); do
-        ((SECONDS < deadline)) || exit 1
-        sleep 0.5
-    done
-}
 
 # These are the ports that the check of 0.03.2 has opened.
 for rule in OpenSSH 443/tcp 47100:47101/udp; do quiet sudo ufw allow "$rule"; done

@@ -85,7 +85,11 @@ record CopyLinks(Copy copy) {
             }
             for (Map.Entry<String, String> link : targets.entrySet()) {
                 Files.createDirectories(Disk.path(Names.parent(copy.file(link.getKey()))));
-                Disk.rename(prepare(link.getValue()), copy.file(link.getKey()));
+                String draft = prepare(link.getValue());
+                if (copy.tree().lstat(copy.file(link.getKey())).isDirectory()) {
+                    Files.delete(Disk.path(copy.file(link.getKey())));
+                }
+                Disk.rename(draft, copy.file(link.getKey()));
             }
             record(targets);
         } catch (IOException e) {

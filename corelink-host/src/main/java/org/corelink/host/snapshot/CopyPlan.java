@@ -20,6 +20,10 @@ import java.util.regex.Pattern;
  * @param hasUntracked whether Git doesn't track some of the code
  */
 record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked, ProjectCode code) {
+    /** 0.03.3 has created these on a node that lacks them, and scripts rely on that. Add no name. */
+    private static final Pattern RELEASED_RESULT_NAMES =
+            Pattern.compile("out|outputs?|results?|runs|logs?|checkpoints?|ckpts?|multirun|lightning_logs");
+
     private static final long MAX_TOTAL_BYTES = 200 << 20;
     private static final int FILE_MODE_BITS = 0x1ff;
     private static final int DIRECTORY_MODE_BITS = 0xfff;
@@ -119,8 +123,10 @@ record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked, ProjectC
         FileTree tree = project.tree();
         // A link to a file server that hangs must not be followed for nothing.
         FileInfo info = isTracked ? tree.stat(project.file(path)) : tree.lstat(project.file(path));
-        boolean isEmpty = info.isDirectory() && tree.list(project.file(path), 1).isEmpty();
-        return new Entry.Original("", hasPlaceholder || isEmpty, isTracked && info.isFile() ? info.size() : 0);
+        boolean isForResults = info.isDirectory()
+                && (RELEASED_RESULT_NAMES.matcher(Names.last(path)).matches()
+                        || tree.list(project.file(path), 1).isEmpty());
+        return new Entry.Original("", hasPlaceholder || isForResults, isTracked && info.isFile() ? info.size() : 0);
     }
 
     /** What the hash in a copy's name covers. That leaves out the links to originals, because those are added to an existing copy. */

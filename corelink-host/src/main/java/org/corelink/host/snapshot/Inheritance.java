@@ -76,6 +76,11 @@ final class Inheritance {
             }
         }
         FileInfo own = copy.tree().lstat(copy.file(path));
+        if (own.isDirectory()) {
+            // It stands in for a directory that this node's project lacks.
+            return entries.get(path) instanceof Entry.Original
+                    && copy.tree().list(copy.file(path), 1).isEmpty();
+        }
         return !own.exists() || copy.target(path).equals(copy.original(path));
     }
 

@@ -10,16 +10,16 @@ import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code UserScriptsIT} does for one node: an admin's script gets the same from {@code setup} and two nodes as with 0.03.2. */
-@RealPrograms("firewalls")
-@Prerequisites("7349f959")
+/** What {@code UserScriptsIT} does for one node: an admin's script gets the same from {@code setup} and two nodes as with 0.03.2 and 0.03.3. */
+@RealPrograms({"firewalls", "slurm", "projects"})
+@Prerequisites({"7349f959", "4a5e157f1"})
 class ClusterScriptsIT {
     private static final Path SCRIPTS = Path.of("src/test/resources/user-scripts");
 
     @Test
-    void onlyTheListedResultsHaveChanged(@TempDir Path directory) throws Exception {
-        List<String> before = runScript(directory, "former");
-        List<String> after = runScript(directory, "current");
+    void onlyTheListedResultsHaveChangedSince0032(@TempDir Path directory) throws Exception {
+        List<String> before = runScript(directory, "7349f959", "0.03.2", "former");
+        List<String> after = runScript(directory, "7349f959", "0.03.2", "current");
 
         assertThat(before).contains("setup: exit code 0", "any node: prints ws2");
         assertThat(after).hasSameSizeAs(before);
@@ -35,7 +35,23 @@ class ClusterScriptsIT {
                         "wait for a job of the reinstalled node: exit code 125");
     }
 
-    private static List<String> runScript(Path directory, String build) throws IOException {
+    @Test
+    void onlyTheListedResultsHaveChangedSince0033(@TempDir Path directory) throws Exception {
+        List<String> before = runScript(directory, "4a5e157f1", "0.03.3", "former");
+        List<String> after = runScript(directory, "4a5e157f1", "0.03.3", "current");
+
+        assertThat(before).contains("setup of Slurm: exit code 0", "collected files: prints 1 | 1");
+        assertThat(after).hasSameSizeAs(before);
+        assertThat(after)
+                .filteredOn(fact -> !before.contains(fact))
+                .containsExactly(
+                        "GPU beside a later reservation of a colleague: prints 1",
+                        "steps of a rerun on that node: prints 2",
+                        "limit of a job of a sweep: prints 28-00.00.00");
+    }
+
+    private static List<String> runScript(Path directory, String commit, String version, String build)
+            throws IOException {
         try (RealLan lan = new RealLan(directory.resolve(build))) {
             RealHost ws1 = lan.boot("ws1");
             List<RealHost> hosts = List.of(ws1, lan.boot("ws2"));
@@ -43,15 +59,18 @@ class ClusterScriptsIT {
             Lab.addNames(hosts);
             for (RealHost host : hosts) {
                 SetupLab.prepare(host);
+                host.install("projects");
+                host.offerPackages("slurm");
+                host.run("rm /usr/sbin/policy-rc.d");
                 host.write("/etc/sudoers.d/test", "admin ALL=(ALL) NOPASSWD: ALL\n");
             }
             SetupLab.installUfw(ws1);
-            Lab.providePackages(List.of(ws1), "7349f959", "0.03.2");
+            Lab.providePackages(List.of(ws1), commit, version);
             ws1.run("cp " + build + ".deb /srv/corelink.deb; dpkg-deb --extract /srv/corelink.deb /srv/app");
-            for (String name : List.of("facts.sh", "7349f959-cluster.sh")) {
+            for (String name : List.of("facts.sh", "cluster-facts.sh", commit + "-cluster.sh")) {
                 ws1.write("/srv/" + name, Files.readString(SCRIPTS.resolve(name)));
             }
-            System.out.println(ws1.runAs("admin", "bash /srv/7349f959-cluster.sh >facts; cat facts"));
+            System.out.println(ws1.runAs("admin", "bash /srv/" + commit + "-cluster.sh >facts; cat facts"));
             return ws1.runAs("admin", "cat facts").lines().toList();
         }
     }
