@@ -151,6 +151,7 @@ public final class Browser implements AutoCloseable {
     void savePicture(String name) throws IOException {
         Map<String, ?> dark = Map.of("name", "prefers-color-scheme", "value", "dark");
         callDevTools("Emulation.setEmulatedMedia", Map.of("features", List.of(dark)));
+        callDevTools("Emulation.setScrollbarsHidden", Map.of("hidden", true));
         JsonNode picture = callDevTools("Page.captureScreenshot", Map.of("format", "webp", "quality", 82));
         Files.write(
                 BootedHost.SOURCES.resolve("src/site/resources/images/" + name + "-dark.webp"),

@@ -64,15 +64,16 @@ class LabPictures {
             browser.signIn(ws1, "anna");
             Thread.sleep(Duration.ofSeconds(130));
 
-            browser.resize(1280, 620);
+            // The heights leave out this build's version.
+            browser.resize(1280, 528);
             browser.open(ws1, "/jobs");
             browser.awaitText("main", "ValueError");
             browser.awaitText("#connection", "live");
             browser.savePicture("jobs");
 
-            // Jobs that wait beside another node's free GPU would need an explanation. The height leaves out this
-            // build's version.
+            // Jobs that wait beside another node's free GPU would need an explanation.
             ws1.runAs("anna", "corelink kill --yes queued");
+            browser.resize(1280, 620);
             browser.open(ws1, "/");
             browser.awaitText("main", "llama-lora");
             await(() -> assertThat(browser.texts("main")).noneMatch(text -> text.contains("queued")));
