@@ -1,5 +1,6 @@
 #!/bin/bash
 # Leaves a failed sweep with a snapshot, and a queued one, in the project of 4a5e157f1.sh.
+# shellcheck disable=SC2016 # The jobs expand their variables.
 # shellcheck source=corelink-host/src/test/resources/user-scripts/facts.sh
 source "${0%/*}/facts.sh"
 

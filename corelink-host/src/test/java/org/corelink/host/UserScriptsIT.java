@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -78,28 +77,38 @@ class UserScriptsIT {
                     () -> current = runAndUpgrade(directory.resolve("current"), image, image),
                     () -> {
                         try (Node node = new Node(directory.resolve(OLDER), olderImage)) {
-                            return older = node.run(OLDER);
+                            older = node.run(OLDER);
                         }
                     },
                     () -> {
                         try (Node node = new Node(directory.resolve("before"), newestImage)) {
                             beforeChanges = node.run(NEWEST);
-                            return turnsBefore = node.startOrderBehindSuspendedRun();
+                            turnsBefore = node.startOrderBehindSuspendedRun();
                         }
                     },
                     () -> {
                         try (Node node = new Node(directory.resolve("after"), image)) {
                             afterChanges = node.run(NEWEST);
-                            return turnsAfter = node.startOrderBehindSuspendedRun();
+                            turnsAfter = node.startOrderBehindSuspendedRun();
                         }
                     }));
         }
     }
 
-    private static void inParallel(List<Callable<Object>> tasks) throws Exception {
+    private interface Task {
+        void run() throws Exception;
+    }
+
+    private static void inParallel(List<Task> tasks) throws Exception {
         try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
-            for (Future<Object> task : threads.invokeAll(tasks)) {
-                task.get();
+            List<Future<Task>> results = tasks.stream()
+                    .map(task -> threads.submit(() -> {
+                        task.run();
+                        return task;
+                    }))
+                    .toList();
+            for (Future<Task> result : results) {
+                result.get();
             }
         }
     }

@@ -43,13 +43,13 @@ record SlurmKill(Map<JobId, JobRecord> jobs, List<JobId> others) {
         return kill;
     }
 
-    /** Whether it's a job of {@code run -d} whose node has gone back to the built-in queue meanwhile. */
+    /** Whether its own node has to kill it. */
     static boolean hasOutlivedSlurm(JobLookup lookup, JobId id, JobRecord record) {
         return record.labels().isHandedToSlurm()
                 && !record.isOver()
                 && lookup.view()
                         .node(lookup.locate(List.of(id)).getFirst().node())
-                        .filter(node -> node.isAlive() && SlurmNode.of(node).isEmpty())
+                        .filter(node -> node.isAlive() && SlurmNode.hasOutlivedSlurm(record, node))
                         .isPresent();
     }
 

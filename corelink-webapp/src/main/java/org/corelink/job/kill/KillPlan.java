@@ -119,8 +119,8 @@ record KillPlan(
             NodeView self,
             List<RunningProcess> commands,
             Function<Owner, Verdict> rule) {
-        boolean hasOutlivedSlurm = SlurmNode.of(self).isEmpty()
-                && job.parts().stream().allMatch(part -> part.record().labels().isHandedToSlurm());
+        boolean hasOutlivedSlurm =
+                job.parts().stream().allMatch(part -> SlurmNode.hasOutlivedSlurm(part.record(), self));
         if (!job.jobId().isEmpty() && !hasOutlivedSlurm) {
             return blocked(Obstacle.SLURM);
         }

@@ -9,6 +9,7 @@ import org.corelink.cluster.NodeView;
 import org.corelink.cluster.health.Problem;
 import org.corelink.cluster.health.ProblemKind;
 import org.corelink.gossip.MemberState;
+import org.corelink.job.JobRecord;
 import org.corelink.job.QueueEngine;
 import org.corelink.node.Detail;
 import org.corelink.node.Section;
@@ -48,6 +49,11 @@ public record SlurmNode(String name, QueueEngine engine, Closure closure) {
         return of(node).map(_ -> "Warning: Slurm manages the GPUs on " + node.name() + " and doesn't know about this "
                 + what
                 + ", so it can give them to others. Use sbatch or salloc, or ask an admin to set queue = slurm.");
+    }
+
+    /** Whether it's a job of {@code run -d} whose node has gone back to the built-in queue meanwhile. */
+    public static boolean hasOutlivedSlurm(JobRecord job, NodeView node) {
+        return job.labels().isHandedToSlurm() && of(node).isEmpty();
     }
 
     /** The alert of an online node with {@code queue = slurm} that gets no jobs, unless somebody has announced that. */
