@@ -26,13 +26,12 @@ class SlurmRefusalIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        nothing  | 125 125 125 0
+        nothing  | 125 125 125\\n0
         scontrol | 0 0 0 corelink: The job can't start on ws1 now, .* \\(denied [0-9]+\\)\\. .* scancel 7\\n0
         sbatch   | 125 125 125 corelink: Warning: Slurm refused .* \\(denied [0-9]+\\)\\. .* corelink nodes ws1\\n0
         """)
     void refusalIsLoggedOnce(String failing, String expected, @TempDir Path directory) throws Exception {
-        assertThat(Shell.run("bash", "-c", SCRIPT, directory.toString(), AssembledImage.FOLDER.toString(), failing)
-                        .replaceFirst(" \\n", " "))
+        assertThat(Shell.run("bash", "-c", SCRIPT, directory.toString(), AssembledImage.FOLDER.toString(), failing))
                 .matches(expected);
     }
 }
