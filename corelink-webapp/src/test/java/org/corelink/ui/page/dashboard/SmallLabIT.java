@@ -134,7 +134,7 @@ class SmallLabIT {
             browser.await("the job", () -> cell(browser, 9, "run").equals("train.py (ws2/1)"));
             assertThat(cell(browser, 9, "util")).isEqualTo("97%");
             assertThat(cell(browser, 9, "user")).isEqualTo("root");
-            assertThat(cell(browser, 9, "when")).matches("(< )?\\d min");
+            assertThat(cell(browser, 9, "when")).matches("running for (< )?\\d min");
             assertThat(browser.all(".gpu-list td .reserve[data-gpu]").get(9).isDisplayed())
                     .isFalse();
             browser.await(
