@@ -60,6 +60,11 @@ class SnapshotResultsIT {
         snap sh -c 'echo 1 >note'; git checkout -qb b; snap true; git tag v1; snap cat note | 1
         busy 'mkdir ck; echo 1 >ck/a'; git checkout -qb b; snap sh -c 'echo 2 >>ck/a'; finish | ck/a:1 ck/a:2
         echo one >src/model.py; snap touch note; git tag v1; echo two >src/model.py; snap ls | src table.csv
+        echo 1 >a.py; snap sh -c 'echo 1 >note'; git add a.py; snap cat note | 1
+        snap sh -c 'echo 1 >note'; git remote add origin /elsewhere; snap cat note | 1
+        echo 1 >a.py; snap touch note; git tag v1; chmod +x a.py; snap ls | a.py src table.csv
+        ln -s src l; snap touch note; git tag v1; ln -sfn table.csv l; snap ls | l src table.csv
+        echo 1 >a.py; echo 2 >b.py; snap touch note; git tag v1; rm b.py; snap ls | a.py src table.csv
         snap echo $PWD/ck $PWD/ck/a/b --to=$PWD/m.pt $PWD/new | ~/project/ck ~/project/ck/a/b --to=~/project/m.pt ~/project/COPY/new
         """)
     void resultsReachTheProject(String script, String printed) throws Exception {
@@ -114,6 +119,15 @@ class SnapshotResultsIT {
                     .as(end)
                     .isEqualTo(expected);
         }
+    }
+
+    @Test
+    void directoryThatARerunHasEmptiedStaysItsOwn() throws Exception {
+        assertThat(run("""
+            busy 'mkdir ck; echo 1 >ck/a'; mkdir ck; edit
+            snap --after $copy sh -c 'rm ck; mkdir ck'
+            snap --after $copy sh -c 'test -L ck || echo own'
+            """)).isEqualTo("own");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.corelink.host.snapshot;
 
 import java.io.IOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.util.Collection;
 import java.util.Map;
@@ -83,18 +84,32 @@ record CopyLinks(Copy copy) {
             if (!copy.descendsFrom(former) && !former.descendsFrom(copy)) {
                 Disk.append(copy.file(Copy.FORMER), former.name() + "\n");
             }
+            Map<String, String> made = new TreeMap<>();
             for (Map.Entry<String, String> link : targets.entrySet()) {
-                Files.createDirectories(Disk.path(Names.parent(copy.file(link.getKey()))));
-                String draft = prepare(link.getValue());
-                if (copy.tree().lstat(copy.file(link.getKey())).isDirectory()) {
-                    Files.delete(Disk.path(copy.file(link.getKey())));
+                if (replace(copy.file(link.getKey()), link.getValue())) {
+                    made.put(link.getKey(), link.getValue());
                 }
-                Disk.rename(draft, copy.file(link.getKey()));
             }
-            record(targets);
+            record(made);
         } catch (IOException e) {
             throw SnapshotException.unwritable("links to " + former.directory(), e);
         }
+    }
+
+    /** Returns false for a directory that a job has written to since it was found empty. That stays. */
+    private boolean replace(String file, String target) throws IOException {
+        Files.createDirectories(Disk.path(Names.parent(file)));
+        String draft = prepare(target);
+        try {
+            if (copy.tree().lstat(file).isDirectory()) {
+                Files.deleteIfExists(Disk.path(file));
+            }
+        } catch (DirectoryNotEmptyException e) {
+            Files.delete(Disk.path(draft));
+            return false;
+        }
+        Disk.rename(draft, file);
+        return true;
     }
 
     void record(Map<String, String> targets) throws IOException {

@@ -77,11 +77,17 @@ final class Inheritance {
         }
         FileInfo own = copy.tree().lstat(copy.file(path));
         if (own.isDirectory()) {
-            // It stands in for a directory that this node's project lacks.
-            return entries.get(path) instanceof Entry.Original
-                    && copy.tree().list(copy.file(path), 1).isEmpty();
+            return isStandIn(path) && copy.tree().list(copy.file(path), 1).isEmpty();
         }
         return !own.exists() || copy.target(path).equals(copy.original(path));
+    }
+
+    /** Whether {@link CopyLinks} has made this directory, because this node's project lacks it. Where it has made a link, a job has replaced that. */
+    private boolean isStandIn(String path) {
+        return entries.get(path) instanceof Entry.Original original
+                && original.isDirectory()
+                && original.fallback().isEmpty()
+                && !copy.links().containsKey(path);
     }
 
     /** Whether a job has changed a copied file that its user hasn't. Python would follow a script's link to the earlier code. */

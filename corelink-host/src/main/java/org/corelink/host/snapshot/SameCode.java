@@ -1,21 +1,20 @@
 package org.corelink.host.snapshot;
 
 import java.util.Comparator;
-import java.util.List;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Jobs with the same code see each other's files. A new branch or tag needs a new copy, so this finds the earlier one that it continues from.
+ * Jobs with the same code see each other's files. Another branch, tag, remote or index needs a new copy, so this finds the earlier one that it
+ * continues from.
  *
  * @param entries those of the new copy, with their data
  */
 record SameCode(Copy copy, SortedMap<String, Entry> entries) {
-    /** Without a change in one of these, equal code would have got the same copy. */
-    private static final List<String> GIT_FILES = List.of("HEAD", "packed-refs", GitState.ADDED, GitState.REMOVED);
-
     /** Each comparison reads a list of all files. */
     private static final int MAX_COMPARED = 3;
 
@@ -25,42 +24,41 @@ record SameCode(Copy copy, SortedMap<String, Entry> entries) {
         return copy.tree().list(Names.parent(copy.directory())).stream()
                 .filter(name -> name.startsWith(prefix) && !name.equals(copy.name()))
                 .map(copy::sibling)
-                .filter(other -> other.isComplete() && isOwn.test(other) && hasOtherGitState(other))
+                .filter(other -> other.isComplete() && isOwn.test(other))
                 .sorted(Comparator.comparingLong((Copy other) ->
                                 other.tree().stat(other.file(Copy.ENTRIES)).modified())
                         .reversed())
                 .limit(MAX_COMPARED)
-                .filter(this::hasSameCode)
+                .filter(this::differsOnlyInGit)
                 .findFirst();
     }
 
-    private boolean hasOtherGitState(Copy other) {
-        return GIT_FILES.stream()
-                .map(name -> ".git/" + name)
-                .anyMatch(path -> !copy.tree()
-                        .readOrEmpty(copy.file(path))
-                        .equals(other.tree().readOrEmpty(other.file(path))));
-    }
-
-    private boolean hasSameCode(Copy other) {
+    /** With equal Git files, the other copy is a rerun's, or one that this job must not share. */
+    private boolean differsOnlyInGit(Copy other) {
         try {
             SortedMap<String, Entry> stored = other.readEntries();
-            return files(stored).equals(files(entries))
-                    && other.changedFiles().isEmpty()
-                    && files(entries).stream().allMatch(path -> isSame(other, path, stored));
+            return !gitFiles(stored).equals(gitFiles(entries))
+                    && hasSameCode(other, stored)
+                    && other.isReusable(entries);
         } catch (SnapshotException e) {
             // It was damaged, which its own jobs report.
             return false;
         }
     }
 
+    private boolean hasSameCode(Copy other, Map<String, Entry> stored) {
+        return stored.keySet().stream().allMatch(path -> !isCode(stored.get(path)) || isCode(entries.get(path)))
+                && entries.keySet().stream()
+                        .allMatch(path -> !isCode(entries.get(path)) || isSame(other, path, stored));
+    }
+
     /** A file that a job has rewritten can only be compared by its former size and time. */
     private boolean isSame(Copy other, String path, Map<String, Entry> stored) {
         if (!(entries.get(path) instanceof Entry.CopiedFile own
                 && stored.get(path) instanceof Entry.CopiedFile former)) {
-            return false;
+            return entries.get(path).equals(stored.get(path));
         }
-        if (own.size() != former.size()) {
+        if (own.size() != former.size() || own.mode() != former.mode()) {
             return false;
         }
         return other.isIntact(path, former)
@@ -68,9 +66,13 @@ record SameCode(Copy copy, SortedMap<String, Entry> entries) {
                 : own.modified() == former.modified();
     }
 
-    private static List<String> files(SortedMap<String, Entry> all) {
-        return all.keySet().stream()
-                .filter(path -> all.get(path) instanceof Entry.CopiedFile)
-                .toList();
+    private static boolean isCode(@Nullable Entry entry) {
+        return entry instanceof Entry.CopiedFile || entry instanceof Entry.Symlink;
+    }
+
+    private static Map<String, Entry> gitFiles(Map<String, Entry> all) {
+        Map<String, Entry> files = new HashMap<>(all);
+        files.values().removeIf(entry -> !(entry instanceof Entry.GitFile));
+        return files;
     }
 }
