@@ -79,11 +79,6 @@ final class GpuHost implements AutoCloseable {
                 .endsWith("0"));
     }
 
-    /** Restarts the server with this build. */
-    void upgrade() throws IOException {
-        restartWith(AssembledImage.FOLDER);
-    }
-
     void restartWith(Path other) throws IOException {
         stopConsole();
         image = other;

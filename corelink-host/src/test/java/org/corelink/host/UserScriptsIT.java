@@ -37,6 +37,9 @@ class UserScriptsIT {
     private static final String USER = AdministratorAccount.NAME;
     private static final String TOKEN = "0123456789abcdef".repeat(4);
 
+    private static final Scripts JOB_SCRIPTS = new Scripts(List.of(OLDER, LATEST, "before-upgrade"), "after-upgrade");
+    private static final Scripts SNAPSHOT_SCRIPTS = new Scripts(List.of(V0033, V0033 + "-leave"), V0033 + "-use");
+
     private static final String FOREGROUND_TRY = "sweep after a foreground try:";
 
     /** This sentence for people now mentions the traceback. */
@@ -49,15 +52,18 @@ class UserScriptsIT {
     private static Facts latest;
     private static Facts newest;
     private static Facts current;
-    private static List<String> beforeChanges;
-    private static List<String> afterChanges;
-    private static String turnsBefore;
-    private static String turnsAfter;
+    private static Changes before;
+    private static Changes after;
     private static Facts from0033;
     private static Facts backTo0033;
 
     /** What the scripts got from a build, and then from this build with that one's data. */
     private record Facts(List<String> own, List<String> upgraded) {}
+
+    /** What the script for 0.03.2 got, and the order in which jobs started. */
+    private record Changes(List<String> facts, String turns) {}
+
+    private record Scripts(List<String> first, String afterSwitch) {}
 
     @BeforeAll
     static void runScripts(@TempDir Path directory) throws Exception {
@@ -69,46 +75,32 @@ class UserScriptsIT {
             Path newestImage = copy(NEWEST, directory);
             Path image0033 = copy(V0033, directory);
             // Each node has a network and a home of its own, and mostly waits.
-            inParallel(List.of(
-                    () -> from0033 = runAndChange(directory.resolve("from"), image0033, image),
-                    () -> backTo0033 = runAndChange(directory.resolve("back"), image, image0033),
-                    () -> latest = runAndUpgrade(directory.resolve(LATEST), latestImage, image),
-                    () -> newest = runAndUpgrade(directory.resolve(NEWEST), newestImage, image),
-                    () -> current = runAndUpgrade(directory.resolve("current"), image, image),
-                    () -> {
-                        try (Node node = new Node(directory.resolve(OLDER), olderImage)) {
-                            older = node.run(OLDER);
-                        }
-                    },
-                    () -> {
-                        try (Node node = new Node(directory.resolve("before"), newestImage)) {
-                            beforeChanges = node.run(NEWEST);
-                            turnsBefore = node.startOrderBehindSuspendedRun();
-                        }
-                    },
-                    () -> {
-                        try (Node node = new Node(directory.resolve("after"), image)) {
-                            afterChanges = node.run(NEWEST);
-                            turnsAfter = node.startOrderBehindSuspendedRun();
-                        }
-                    }));
-        }
-    }
-
-    private interface Task {
-        void run() throws Exception;
-    }
-
-    private static void inParallel(List<Task> tasks) throws Exception {
-        try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
-            List<Future<Task>> results = tasks.stream()
-                    .map(task -> threads.submit(() -> {
-                        task.run();
-                        return task;
-                    }))
-                    .toList();
-            for (Future<Task> result : results) {
-                result.get();
+            try (ExecutorService threads = Executors.newFixedThreadPool(2)) {
+                Future<Facts> upgrade = threads.submit(
+                        () -> runAndSwitch(directory.resolve("from"), image0033, image, SNAPSHOT_SCRIPTS));
+                Future<Facts> downgrade = threads.submit(
+                        () -> runAndSwitch(directory.resolve("back"), image, image0033, SNAPSHOT_SCRIPTS));
+                Future<Facts> fromLatest =
+                        threads.submit(() -> runAndSwitch(directory.resolve(LATEST), latestImage, image, JOB_SCRIPTS));
+                Future<Facts> fromNewest =
+                        threads.submit(() -> runAndSwitch(directory.resolve(NEWEST), newestImage, image, JOB_SCRIPTS));
+                Future<Facts> restart =
+                        threads.submit(() -> runAndSwitch(directory.resolve("current"), image, image, JOB_SCRIPTS));
+                Future<List<String>> withOlder = threads.submit(() -> {
+                    try (Node node = new Node(directory.resolve(OLDER), olderImage)) {
+                        return node.run(OLDER);
+                    }
+                });
+                Future<Changes> withNewest = threads.submit(() -> runChanges(directory.resolve("before"), newestImage));
+                Future<Changes> withCurrent = threads.submit(() -> runChanges(directory.resolve("after"), image));
+                from0033 = upgrade.get();
+                backTo0033 = downgrade.get();
+                latest = fromLatest.get();
+                newest = fromNewest.get();
+                current = restart.get();
+                older = withOlder.get();
+                before = withNewest.get();
+                after = withCurrent.get();
             }
         }
     }
@@ -187,9 +179,9 @@ class UserScriptsIT {
     /** Each of these was an error or a wrong result with 0.03.2, except for the variables of {@code --share}. */
     @Test
     void onlyTheListedResultsHaveChangedSince0032() {
-        assertThat(afterChanges).hasSameSizeAs(beforeChanges);
-        assertThat(afterChanges)
-                .filteredOn(fact -> !beforeChanges.contains(fact))
+        assertThat(after.facts).hasSameSizeAs(before.facts);
+        assertThat(after.facts)
+                .filteredOn(fact -> !before.facts.contains(fact))
                 .map(fact -> fact.replaceAll("\\S+/([0-9]+)", "$1"))
                 .containsExactly(
                         "allocation of a shared job: prints false true",
@@ -206,8 +198,8 @@ class UserScriptsIT {
     /** The manual of 0.03.2 already promised the new order. */
     @Test
     void suspendedRunNoLongerUsesUpItsUsersTurn() {
-        assertThat(turnsBefore.lines()).containsExactly("sweep", "sweep", "single");
-        assertThat(turnsAfter.lines()).containsExactly("single", "sweep", "sweep");
+        assertThat(before.turns.lines()).containsExactly("sweep", "sweep", "single");
+        assertThat(after.turns.lines()).containsExactly("single", "sweep", "sweep");
     }
 
     /** The result of 0.03.1 was wrong. */
@@ -227,21 +219,18 @@ class UserScriptsIT {
         }
     }
 
-    private static Facts runAndUpgrade(Path directory, Path from, Path to) throws Exception {
+    private static Facts runAndSwitch(Path directory, Path from, Path to, Scripts scripts) throws Exception {
         try (Node node = new Node(directory, from)) {
-            List<String> own = node.run(OLDER, LATEST, "before-upgrade");
-            node.host.upgrade();
+            List<String> own = node.run(scripts.first.toArray(String[]::new));
+            node.host.restartWith(to);
             node.image = to;
-            return new Facts(own, node.run("after-upgrade"));
+            return new Facts(own, node.run(scripts.afterSwitch));
         }
     }
 
-    private static Facts runAndChange(Path directory, Path from, Path to) throws Exception {
-        try (Node node = new Node(directory, from)) {
-            List<String> own = node.run(V0033, V0033 + "-leave");
-            node.host.restartWith(to);
-            node.image = to;
-            return new Facts(own, node.run(V0033 + "-use"));
+    private static Changes runChanges(Path directory, Path image) throws Exception {
+        try (Node node = new Node(directory, image)) {
+            return new Changes(node.run(NEWEST), node.startOrderBehindSuspendedRun());
         }
     }
 

@@ -18,13 +18,7 @@ class ClusterScriptsIT {
 
     @Test
     void onlyTheListedResultsHaveChangedSince0032(@TempDir Path directory) throws Exception {
-        List<String> before = runScript(directory, "7349f959", "0.03.2", "former");
-        List<String> after = runScript(directory, "7349f959", "0.03.2", "current");
-
-        assertThat(before).contains("setup: exit code 0", "any node: prints ws2");
-        assertThat(after).hasSameSizeAs(before);
-        assertThat(after)
-                .filteredOn(fact -> !before.contains(fact))
+        assertThat(changedFacts(directory, "7349f959", "0.03.2", "setup: exit code 0", "any node: prints ws2"))
                 .containsExactly(
                         "setup behind a firewall: exit code 3",
                         "alert settings on the other node: exit code 0",
@@ -37,17 +31,26 @@ class ClusterScriptsIT {
 
     @Test
     void onlyTheListedResultsHaveChangedSince0033(@TempDir Path directory) throws Exception {
-        List<String> before = runScript(directory, "4a5e157f1", "0.03.3", "former");
-        List<String> after = runScript(directory, "4a5e157f1", "0.03.3", "current");
-
-        assertThat(before).contains("setup of Slurm: exit code 0", "collected files: prints 1 | 1");
-        assertThat(after).hasSameSizeAs(before);
-        assertThat(after)
-                .filteredOn(fact -> !before.contains(fact))
+        assertThat(changedFacts(
+                        directory,
+                        "4a5e157f1",
+                        "0.03.3",
+                        "setup of Slurm: exit code 0",
+                        "collected files: prints 1 | 1"))
                 .containsExactly(
                         "GPU beside a later reservation of a colleague: prints 1",
                         "steps of a rerun on that node: prints 2",
                         "limit of a job of a sweep: prints 28-00.00.00");
+    }
+
+    /** @param formerFacts these show that the script has worked with the release */
+    private static List<String> changedFacts(Path directory, String commit, String version, String... formerFacts)
+            throws IOException {
+        List<String> before = runScript(directory, commit, version, "former");
+        List<String> after = runScript(directory, commit, version, "current");
+        assertThat(before).contains(formerFacts);
+        assertThat(after).hasSameSizeAs(before);
+        return after.stream().filter(fact -> !before.contains(fact)).toList();
     }
 
     private static List<String> runScript(Path directory, String commit, String version, String build)
