@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.corelink.node.JobTitle;
 import org.corelink.node.gpu.Gpu;
@@ -56,19 +57,20 @@ public record GpuTimes(
 
     /** {@code "12m"}, {@code "idle for 5m"}, {@code "48m left"}: those that are known, for a terminal's narrow column. */
     public List<String> describe(Function<Duration, String> format) {
-        return describe(format, "%s", "%s left");
+        return describe(format, time -> time, time -> time + " left");
     }
 
-    private List<String> describe(Function<Duration, String> format, String runtimeLabel, String limitLabel) {
+    private List<String> describe(
+            Function<Duration, String> format, UnaryOperator<String> asRuntime, UnaryOperator<String> asLimit) {
         List<String> parts = new ArrayList<>();
         if (runtime != null) {
-            parts.add(runtimeLabel.replace("%s", format.apply(runtime)));
+            parts.add(asRuntime.apply(format.apply(runtime)));
         }
         if (idle != null) {
             parts.add("idle for " + format.apply(idle));
         }
         if (timeLeft != null) {
-            parts.add(limitLabel.replace("%s", format.apply(timeLeft)));
+            parts.add(asLimit.apply(format.apply(timeLeft)));
         }
         return parts;
     }
@@ -79,7 +81,8 @@ public record GpuTimes(
             return Cell.of("");
         }
         GpuTimes times = of(row);
-        List<String> parts = times.describe(GpuTimes::format, "running for %s", "limit in %s");
+        List<String> parts =
+                times.describe(GpuTimes::format, time -> "running for " + time, time -> "limit in " + time);
         row.reservations().stream()
                 .filter(each -> each.end() != null && (!each.job() || times.timeLeft == null))
                 .map(GpuTimes::describeEnd)

@@ -72,7 +72,7 @@ final class SweepFolds {
                 .collect(Collectors.joining(", "));
         String detail = Stream.of(
                         sweep.describeSize() + ", submitted " + time.format(sweep.submitted()) + ": "
-                                + sweep.progress(jobs.now()) + ".",
+                                + String.join(" · ", sweep.progress(jobs.now())) + ".",
                         causes.isEmpty() ? "" : "Causes: " + causes + ".",
                         sweep.describeOffline(jobs.view()),
                         sweep.waitText())

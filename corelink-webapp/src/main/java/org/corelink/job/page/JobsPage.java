@@ -283,7 +283,7 @@ public class JobsPage {
             return row.elapsed(now).map(JobCells::duration).orElse("");
         }
 
-        public String progress() {
+        public List<String> progress() {
             return row.progress(now);
         }
 

@@ -159,17 +159,21 @@ public record SweepRow(WholeSweep sweep, List<JobEntry> attempts, List<JobEntry>
         return segments;
     }
 
-    /** {@code "40 succeeded · 6 failed · 4 running · 10 queued"}. */
-    public String counts() {
+    /** {@code "40 succeeded"}, {@code "6 failed"} and so on. */
+    List<String> counts() {
         return segments().stream()
                 .map(each -> Quantity.count(each.count) + " " + each.key)
-                .collect(Collectors.joining(" · "));
+                .toList();
     }
 
     /** The counts, with the time left if that can be estimated. */
-    public String progress(Instant now) {
+    public List<String> progress(Instant now) {
+        List<String> parts = new ArrayList<>(counts());
         String timeLeft = timeLeft(now);
-        return timeLeft.isEmpty() ? counts() : counts() + " · " + timeLeft;
+        if (!timeLeft.isEmpty()) {
+            parts.add(timeLeft);
+        }
+        return parts;
     }
 
     /** The time from its first start until it was last known to go on; empty before it starts. */

@@ -135,7 +135,7 @@ class SweepRowTest {
         assertThat(sweeps()).hasSize(1);
         assertThat(sweep.name()).isEqualTo("lr-*");
         assertThat(sweep.state()).isEqualTo("queued");
-        assertThat(sweep.counts()).isEqualTo("1 succeeded · 4 failed · 1 stopped · 1 ended · 1 queued");
+        assertThat(sweep.counts()).containsExactly("1 succeeded", "4 failed", "1 stopped", "1 ended", "1 queued");
         assertThat(sweep.causes())
                 .map(cause -> cause.count() + " " + cause.text())
                 .containsExactly("2 out of GPU memory", "1 exit code 2", "1 train.py exited with 3");
