@@ -183,6 +183,26 @@ class SnapshotIT {
     }
 
     @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        default | pixi run python -e gpu              | true
+        gpu     | pixi run -e gpu python              | true
+        gpu     | ~/pixi run -q --environment=gpu ls  | true
+        gpu     | sh -c 'cd .; pixi run -e gpu train' | true
+        default | pixi run --environment gpu python   | gpu
+        default | pixi run -egpu python               | gpu
+        gpu     | pixi run python                     | default
+        """)
+    void pixiOnlyInstallsAnEnvironmentThatIsMissing(String installed, String command, String expected)
+            throws Exception {
+        assertThat(run("""
+            mkdir -p .pixi/envs/%s; echo .pixi >>.gitignore; PATH=~:$PATH
+            printf '#!/bin/sh\\nprintf %%s "$PIXI_NO_INSTALL"' >~/pixi; chmod +x ~/pixi
+            snap %s
+            """.formatted(installed, command)))
+                .matches("(corelink: Warning: .* pixi install -e )?" + expected);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
         git tag -am v1 v1; git commit -qm second --allow-empty
         snap true; git tag v2; git checkout -qb other
