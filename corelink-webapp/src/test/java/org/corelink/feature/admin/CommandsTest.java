@@ -68,6 +68,23 @@ class CommandsTest {
         assertThat(text("remove", "node=1")).startsWith("OK - ");
     }
 
+    @Test
+    void reinstalledNodeOnlyLosesItsFormerEntry() {
+        MemberEntry successor = new MemberEntry(
+                "twin",
+                new NodeId("2"),
+                MemberState.ONLINE,
+                Optional.empty(),
+                OptionalLong.empty(),
+                Optional.of(Duration.ZERO));
+        server.members.add(successor);
+        server.members.add(dead("1", 61));
+
+        assertThat(text("remove", "node=twin")).startsWith("OK - ");
+        assertThat(server.members).contains(successor).doesNotContain(dead("1", 61));
+        assertThat(text("remove", "node=twin")).startsWith("FAIL - [twin] is online");
+    }
+
     private static MemberEntry dead(String id, int seconds) {
         return new MemberEntry(
                 "twin",
