@@ -35,6 +35,11 @@ text 'named node that lacks the program' nodes_of --node ws2 --param n=1..2 -- o
 text 'listed node that lacks the program' nodes_of --node ws1,ws2 --param n=1..6 -- only-here
 clear_queues
 
+echo 'Port 9' >>~/.ssh/config
+text 'any node, where SSH fails' nodes_of --node any --param n=1..6 -- true
+text 'listed node where SSH fails' nodes_of --node ws1,ws2 --param n=1..6 -- true
+sed -i '/^Port 9/d' ~/.ssh/config
+
 quiet corelink reserve --gpu 0 --from 'in 1h' --for 1h
 text 'GPU beside an own later reservation' corelink run --time 2h printenv CUDA_VISIBLE_DEVICES
 text 'GPU beside a later reservation of a colleague' sudo -iu ben corelink run --time 2h printenv CUDA_VISIBLE_DEVICES
@@ -61,6 +66,28 @@ echo '# fixed' >>train.sh
 second=$(corelink rerun "$first")
 quiet corelink wait "$second"
 text 'steps of a rerun on that node' corelink logs --tail 1 "$second"
+
+# Only this node has an environment, and only the default one.
+PATH=$PATH:/mnt/conda/conda-forge/bin
+mkdir -p ~/channel/{noarch,linux-64}
+echo '{"packages": {}}' | quiet tee ~/channel/{noarch,linux-64}/repodata.json
+printf '%s\n' '[workspace]' "channels = ['$HOME/channel']" "platforms = ['linux-64']" 'conda-pypi-map = {}' '[environments]' 'gpu = []' >pixi.toml
+printf '%s\n' .pixi .venv version.py >>.gitignore
+echo 'test -d "$CONDA_PREFIX/conda-meta"' >installed.sh
+quiet pixi install
+text 'environment of pixi' finish --snapshot pixi run sh installed.sh
+text 'environment that pixi must install' finish --snapshot pixi run -e gpu sh installed.sh
+text 'node on which pixi must install' finish --snapshot --node ws2 "$(command -v pixi)" run sh installed.sh
+
+mkdir -p src/lab ~/first
+echo 'from lab.version import VERSION' >src/lab/__init__.py
+echo 'VERSION = 1' >src/lab/version.py
+echo 'SOURCE = "project"' >src/settings.py
+echo 'SOURCE = "own path"' >~/first/settings.py
+/mnt/conda/conda-forge/bin/python -m venv --without-pip .venv
+echo "$PWD/src" >.venv/lib/python3.12/site-packages/lab.pth
+PYTHONPATH=~/first text 'editable install with an ignored module' \
+    corelink run --snapshot .venv/bin/python -c 'import lab, settings; print(lab.VERSION, settings.SOURCE)'
 cd || exit
 clear_queues
 
@@ -75,6 +102,26 @@ text 'limit of a job of a sweep' limit_of --name '{n}' --param n=1,2
 text 'own limit of a job of a sweep' limit_of --time 1h --name '{n}' --param n=1,2
 text 'jobs in squeue' eval 'squeue --noheader --format=%j | sort'
 text 'kill in Slurm' quiet corelink kill --yes mine
+
+on_ws2 groupmod --gid 4321 ben
+text 'later setup with different GIDs' setup
+
+quiet sudo scontrol update NodeName=ws2 State=DOWN Reason=test
+text 'any node, where one is down in Slurm' finish --node any true
+text 'job that waits for that node' nodes_of --node ws2 true
+text 'that node without waiting' corelink run --node ws2 --no-wait true
+quiet corelink kill --yes mine
+quiet sudo scontrol update NodeName=ws2 State=RESUME
+
+sleep 1000 &>/dev/null &
+sudo sed -i "s/^0.memory.used .*/0.memory.used $((8 << 30))\n0.process.0 $! C $((8 << 30))/" /usr/lib/stand-in-nvml/machine
+await_gpus 3 free ws1
+text 'job beside a notebook' finish -- sh -c 'echo "$SLURM_JOB_GPUS" >gpus'
+text 'GPU beside a notebook' cat gpus
+text 'own jobs beside a notebook' names corelink jobs --json mine running
+text 'loop until squeue is empty' timeout 90 sh -c 'while squeue --noheader --me | grep -q .; do sleep 1; done'
+kill $!
+
 mkdir shared && cd shared && git init -q && echo 'echo frozen >../result' >step.sh || exit
 on_ws2 systemctl stop ssh.socket ssh &>/dev/null
 text 'snapshot in a shared directory without SSH' finish --snapshot --node ws2 sh step.sh

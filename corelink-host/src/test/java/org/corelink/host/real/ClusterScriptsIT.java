@@ -40,7 +40,8 @@ class ClusterScriptsIT {
                 .containsExactly(
                         "GPU beside a later reservation of a colleague: prints 1",
                         "steps of a rerun on that node: prints 2",
-                        "limit of a job of a sweep: prints 28-00.00.00");
+                        "limit of a job of a sweep: prints 28-00.00.00",
+                        "GPU beside a notebook: prints 1");
     }
 
     /** @param formerFacts these show that the script has worked with the release */
