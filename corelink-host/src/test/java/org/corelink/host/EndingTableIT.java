@@ -1,5 +1,8 @@
 package org.corelink.host;
 
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import org.corelink.host.ProcessTrees.Tree;
@@ -29,8 +32,14 @@ class EndingTableIT extends SharedQueueHost {
                 .filter(tree -> !tree.is("long") && tree.suits(way))
                 .toList();
 
-        ProcessTrees.assertEndedWell(
-                new ProcessTrees(node, folder, "--share 3").end(trees, way, Duration.ofMinutes(1), ProcessTrees.PROMPT),
-                way);
+        // The jobs of one table keep two cores busy, so the tables of other JVMs wait.
+        try (FileChannel file = FileChannel.open(
+                        Path.of("target/ending-table.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+                var _ = file.lock()) {
+            ProcessTrees.assertEndedWell(
+                    new ProcessTrees(node, folder, "--share 3")
+                            .end(trees, way, Duration.ofMinutes(1), ProcessTrees.PROMPT),
+                    way);
+        }
     }
 }

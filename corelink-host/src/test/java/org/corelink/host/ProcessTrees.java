@@ -239,10 +239,12 @@ final class ProcessTrees {
                 }
                 assertThat(jobs.stream().allMatch(Job::isOver)).isTrue();
             });
+            // A second look could find the programs with which the last supervisor reads its log.
+            return Set.copyOf(jobs);
         } catch (AssertionError e) {
             // The outcomes say which ones are left.
+            return jobs.stream().filter(Job::isOver).collect(Collectors.toSet());
         }
-        return jobs.stream().filter(Job::isOver).collect(Collectors.toSet());
     }
 
     private Outcome outcome(Job job, boolean isOver) throws Exception {

@@ -63,7 +63,7 @@ class SnapshotResultsIT {
         echo 1 >a.py; snap sh -c 'echo 1 >note'; git add a.py; snap cat note | 1
         snap sh -c 'echo 1 >note'; git remote add origin /elsewhere; snap cat note | 1
         echo 1 >a.py; snap touch note; git tag v1; chmod +x a.py; snap ls | a.py src table.csv
-        ln -s src l; snap touch note; git tag v1; ln -sfn table.csv l; snap ls | l src table.csv
+        ln -s src l; snap touch note; git tag v1; rm l; ln -s table.csv l; snap ls | l src table.csv
         echo 1 >a.py; echo 2 >b.py; snap touch note; git tag v1; rm b.py; snap ls | a.py src table.csv
         snap echo $PWD/ck $PWD/ck/a/b --to=$PWD/m.pt $PWD/new | ~/project/ck ~/project/ck/a/b --to=~/project/m.pt ~/project/COPY/new
         """)
