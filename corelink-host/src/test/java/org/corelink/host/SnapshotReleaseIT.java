@@ -12,6 +12,7 @@ import org.corelink.host.release.Artifacts;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsPrograms;
 import org.corelink.testing.Prerequisites;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -135,6 +136,16 @@ class SnapshotReleaseIT {
                 AssembledImage.FOLDER.toString());
 
         assertThat(output).as(project).isEqualTo("3\n0");
+    }
+
+    @Test
+    void jobWithTheSameCodeSeesTheFilesInACopyOf0033(@TempDir Path home) throws Exception {
+        assertThat(new SnapshotScript(home).run("""
+            git init -q; echo 1 >train.py; git add .; git commit -qm first
+            IMAGE=%s snap sh -c 'echo earlier >note' 2>/dev/null
+            snap cat note; copies
+            """.formatted(Artifacts.applicationOf("4a5e157f1"))))
+                .isEqualTo("earlier\n2");
     }
 
     /** A script that makes it, and sets {@code job} and {@code directory}. */

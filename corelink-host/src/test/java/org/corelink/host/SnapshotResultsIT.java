@@ -60,6 +60,7 @@ class SnapshotResultsIT {
         snap sh -c 'echo 1 >note'; git checkout -qb b; snap true; git tag v1; snap cat note | 1
         busy 'mkdir ck; echo 1 >ck/a'; git checkout -qb b; snap sh -c 'echo 2 >>ck/a'; finish | ck/a:1 ck/a:2
         echo one >src/model.py; snap touch note; git tag v1; echo two >src/model.py; snap ls | src table.csv
+        echo 0 >a.py; snap sh -c 'echo 1 >note'; for i in 1 2 3 4; do echo $i >a.py; snap true; done; echo 0 >a.py; git tag v1; snap cat note | 1
         echo 1 >a.py; snap sh -c 'echo 1 >note'; git add a.py; snap cat note | 1
         snap sh -c 'echo 1 >note'; git remote add origin /elsewhere; snap cat note | 1
         echo 1 >a.py; snap touch note; git tag v1; chmod +x a.py; snap ls | a.py src table.csv

@@ -35,23 +35,26 @@ record CopyMaker(CopyWriter writer, String uid) {
                     GitState.read(project.tree(), project.file(submodule)).files());
         }
         String state = plan.hasUntracked() || git.isDirty() ? "-dirty." : ".";
-        String name = git.commit().substring(0, SHORT_COMMIT_DIGITS) + state + job.node() + "." + hash(plan);
+        String code = hash(uid, plan.identity());
+        String name = git.commit().substring(0, SHORT_COMMIT_DIGITS) + state + job.node() + "."
+                + hash(code, plan.gitIdentity());
         Optional<String> poetry = new Poetry(project, plan, job).environment();
         EditableInstalls installs = new EditableInstalls(project, plan, job);
         List<String> environments =
                 installs.environments(poetry).stream().map(project::resolve).toList();
-        plan.addGitFiles("", Map.of(InstallRepair.ENVIRONMENTS, Names.terminate(environments)));
+        plan.addGitFiles("", Map.of(InstallRepair.ENVIRONMENTS, Names.terminate(environments), SameCode.HASH, code));
         EditableInstalls.Imports imports = installs.imports(environments);
         imports.warning().ifPresent(SnapshotMain::note);
         new OriginalCodeWarnings(project, plan, job).all().forEach(SnapshotMain::note);
         SortedMap<String, Entry> entries = plan.withNeighbors(project);
-        Copy copy = choose(new Copy(project.tree(), project.root(), name), former, entries);
+        Copy first = new Copy(project.tree(), project.root(), name);
+        Copy copy = choose(first, former, entries);
         if (copy.isComplete()) {
             writer.prepare(project.root());
             new CopyLinks(copy).update(entries);
         } else {
             writer.write(copy, entries, git.commit());
-            if (former.isEmpty() && !continueFromSameCode(copy, entries)) {
+            if (former.isEmpty() && !continueFromSameCode(copy, new SameCode(first, code), entries)) {
                 noteWaitingResults(copy);
             }
         }
@@ -63,10 +66,10 @@ record CopyMaker(CopyWriter writer, String uid) {
         return new Result(copy, variables);
     }
 
-    /** Equal for a user's equal code. Until Java has compiled its own SHA-1, that takes several times as long. */
-    private String hash(CopyPlan plan) throws SnapshotException {
-        List<String> input = new ArrayList<>(List.of(uid + "\0"));
-        input.addAll(plan.identity());
+    /** Until Java has compiled its own SHA-1, that takes several times as long. */
+    private static String hash(String start, List<String> parts) throws SnapshotException {
+        List<String> input = new ArrayList<>(List.of(start + "\0"));
+        input.addAll(parts);
         String reason = "it has failed";
         try {
             BinaryProgram.Result result = BinaryProgram.run(List.of("sha1sum"), input, System.err);
@@ -80,8 +83,9 @@ record CopyMaker(CopyWriter writer, String uid) {
     }
 
     /** Returns whether the copy has got files of earlier jobs. */
-    private boolean continueFromSameCode(Copy copy, SortedMap<String, Entry> entries) throws SnapshotException {
-        Optional<Copy> earlier = new SameCode(copy, entries).findEarlier(this::isOwn);
+    private boolean continueFromSameCode(Copy copy, SameCode sameCode, SortedMap<String, Entry> entries)
+            throws SnapshotException {
+        Optional<Copy> earlier = sameCode.findEarlier(entries, this::isOwn);
         if (earlier.isEmpty()) {
             return false;
         }

@@ -129,7 +129,7 @@ record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked, ProjectC
         return new Entry.Original("", hasPlaceholder || isForResults, isTracked && info.isFile() ? info.size() : 0);
     }
 
-    /** What the hash in a copy's name covers. That leaves out the links to originals, because those are added to an existing copy. */
+    /** What the hash of the code covers, as in 0.03.3. That leaves out the links to originals, because those are added to an existing copy. */
     List<String> identity() {
         List<String> parts = new ArrayList<>();
         entries.forEach((path, entry) -> parts.addAll(
@@ -139,9 +139,19 @@ record CopyPlan(SortedMap<String, Entry> entries, boolean hasUntracked, ProjectC
                         List.of("file " + file.mode() + " " + file.size() + " " + path + "\0", file.data());
                     case Entry.Symlink(String target) ->
                         List.of("symlink  " + target.length() + " " + path + "\0", target);
-                    case Entry.GitFile(String data) -> List.of("git  " + data.length() + " " + path + "\0", data);
-                    case Entry.Original _ -> List.<String>of();
+                    case Entry.GitFile _, Entry.Original _ -> List.<String>of();
                 }));
+        return parts;
+    }
+
+    /** What else the hash in a copy's name covers. */
+    List<String> gitIdentity() {
+        List<String> parts = new ArrayList<>();
+        entries.forEach((path, entry) -> {
+            if (entry instanceof Entry.GitFile(String data)) {
+                parts.addAll(List.of(data.length() + " " + path + "\0", data));
+            }
+        });
         return parts;
     }
 

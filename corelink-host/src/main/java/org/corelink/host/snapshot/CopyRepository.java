@@ -65,7 +65,7 @@ record CopyRepository(Copy copy, String path, SortedMap<String, Entry> entries) 
         for (String directory : DIRECTORIES) {
             Files.createDirectory(Disk.path(file(directory)));
         }
-        for (String name : List.of("HEAD", "packed-refs", "config", "shallow")) {
+        for (String name : List.of("HEAD", "packed-refs", "config", "shallow", SameCode.HASH)) {
             if (!stored(name).isEmpty()) {
                 Disk.append(file(name), stored(name));
             }

@@ -14,6 +14,7 @@ final class Inheritance {
     private final Copy copy;
     private final Copy former;
     private final Map<String, Entry> entries;
+    private final Map<String, String> links;
     private final SortedMap<String, String> targets = new TreeMap<>();
     private final List<String> built = new ArrayList<>();
 
@@ -21,6 +22,7 @@ final class Inheritance {
         this.copy = copy;
         this.former = former;
         entries = copy.readEntries();
+        links = copy.links();
         Map<String, Entry> formerEntries = former.readEntries();
         former.otherPaths(formerEntries).forEach(this::addCreated);
         formerEntries.forEach((path, entry) -> {
@@ -87,7 +89,7 @@ final class Inheritance {
         return entries.get(path) instanceof Entry.Original original
                 && original.isDirectory()
                 && original.fallback().isEmpty()
-                && !copy.links().containsKey(path);
+                && !links.containsKey(path);
     }
 
     /** Whether a job has changed a copied file that its user hasn't. Python would follow a script's link to the earlier code. */
