@@ -71,12 +71,14 @@ text 'steps of a rerun on that node' corelink logs --tail 1 "$second"
 PATH=$PATH:/mnt/conda/conda-forge/bin
 mkdir -p ~/channel/{noarch,linux-64}
 echo '{"packages": {}}' | quiet tee ~/channel/{noarch,linux-64}/repodata.json
-printf '%s\n' '[workspace]' "channels = ['$HOME/channel']" "platforms = ['linux-64']" 'conda-pypi-map = {}' '[environments]' 'gpu = []' >pixi.toml
+printf '%s\n' '[workspace]' "channels = ['$HOME/channel']" "platforms = ['linux-64']" 'conda-pypi-map = {}' '[environments]' {gpu,test}' = []' >pixi.toml
 printf '%s\n' .pixi .venv version.py >>.gitignore
 echo 'test -d "$CONDA_PREFIX/conda-meta"' >installed.sh
 quiet pixi install
 text 'environment of pixi' finish --snapshot pixi run sh installed.sh
 text 'environment that pixi must install' finish --snapshot pixi run -e gpu sh installed.sh
+echo 'pixi run -e test sh installed.sh' >choose.sh
+text 'environment that a script chooses' finish --snapshot sh choose.sh
 text 'node on which pixi must install' finish --snapshot --node ws2 "$(command -v pixi)" run sh installed.sh
 
 mkdir -p src/lab ~/first

@@ -66,6 +66,15 @@ class DetachedRunIT {
     }
 
     @Test
+    @NeedsPrograms("git")
+    void snapshotsJobLeavesPixisEnvironmentAlone() throws Exception {
+        assertThat(node.as(ANNA, """
+            git init -q pixi-project; cd pixi-project; echo .pixi >.gitignore; mkdir -p .pixi/envs/default
+            corelink logs -f "$(corelink run -d --snapshot printenv PIXI_NO_INSTALL 2>/dev/null)" 2>/dev/null
+            """)).isEqualTo("true\n0");
+    }
+
+    @Test
     void waitExitsWithTheCodeOfTheFirstJobThatFailed() throws Exception {
         List<String> ids = List.of(
                 node.submit(ANNA, "true"), node.submit(ANNA, "sh -c 'kill -SEGV $$'"), node.submit(ANNA, "false"));

@@ -191,15 +191,25 @@ class SnapshotIT {
         default | pixi run --environment gpu python   | gpu
         default | pixi run -egpu python               | gpu
         gpu     | pixi run python                     | default
+        default | pixi run train                      | gpu
+        default | sh -c 'pixi run python; pixi run -e gpu python' | gpu
+        default | sh train.sh                         | gpu
+        default | sh -c 'echo ${PIXI_NO_INSTALL-unset}' | unset
+        {default,gpu} | pixi run train                | true
+        {default,gpu} | sh train.sh                   | true
         """)
     void pixiOnlyInstallsAnEnvironmentThatIsMissing(String installed, String command, String expected)
             throws Exception {
         assertThat(run("""
-            mkdir -p .pixi/envs/%s; echo .pixi >>.gitignore; PATH=~:$PATH
-            printf '#!/bin/sh\\nprintf %%s "$PIXI_NO_INSTALL"' >~/pixi; chmod +x ~/pixi
+            for name in %s; do install -D /bin/true .pixi/envs/$name/bin/python; done; echo .pixi >>.gitignore; PATH=~:$PATH
+            printf '%%s\\r\\n' environments: '  default:' '    packages: {}' '  gpu:' packages: '  other:' >pixi.lock
+            printf '#!/bin/sh\\nprintf %%s "$PIXI_NO_INSTALL"' >~/pixi; chmod +x ~/pixi; echo 'pixi run -e gpu python' >train.sh
             snap %s
             """.formatted(installed, command)))
-                .matches("(corelink: Warning: .* pixi install -e )?" + expected);
+                .matches(
+                        expected.matches("true|unset")
+                                ? expected
+                                : "corelink: Warning: .* pixi install -e " + expected);
     }
 
     @ParameterizedTest
