@@ -202,12 +202,17 @@ final class GpuScheduler {
                 job -> !given.containsKey(job) && isReady.test(job) && !job.request.isAfter(sample.reboot());
         Predicate<QueueJob> fitsFreeGpu =
                 oncePerKind(job -> !freeFor(job.request, left).isEmpty() && couldStart.test(job));
+        Predicate<QueueJob> hasEnough = oncePerKind(job ->
+                withEnough(freeFor(job.request, left), job.request).findAny().isPresent());
+        // A large job that can neither start nor keep GPUs leaves its user's turn to a smaller one.
+        Predicate<QueueJob> competes =
+                isWaiting.and(fitsFreeGpu).and(hasEnough.or(isAbsent).or(job -> mayKeep(job, now)));
         List<QueueJob> queued = jobs.stream()
                 .filter(job -> job.phase instanceof Phase.Queued && !heldBack.contains(job))
                 // Such a job has left its slot to a later one.
                 .filter(job -> job.labels.options().maxRunning() == null || couldStart.test(job))
                 .toList();
-        List<QueueJob> line = turns.sort(collecting, queued, each -> each.request, isWaiting.and(fitsFreeGpu));
+        List<QueueJob> line = turns.sort(collecting, queued, each -> each.request, competes);
         // The jobs that were offered a GPU together all get it, although the first start ends their user's turn.
         for (QueueJob job : shared.isEmpty() ? List.<QueueJob>of() : line) {
             if (job.phase instanceof Phase.Offered offered && isWaiting.test(job)) {
@@ -326,14 +331,17 @@ final class GpuScheduler {
                 .pick(suitable, request.count());
         if (chosen.isPresent()) {
             chosen.get().forEach(gpu -> left.removeAll(gpu.parts()));
-        } else if (now.hasReached(request.since().plus(PASSED))
-                && !attainable.apply(job).isEmpty()) {
+        } else if (mayKeep(job, now) && !attainable.apply(job).isEmpty()) {
             keep(job, attainable.apply(job), left);
             if (order == QueueOrder.FAIR) {
                 collecting.add(job);
             }
         }
         return chosen;
+    }
+
+    private static boolean mayKeep(QueueJob job, Moment now) {
+        return now.hasReached(job.request.since().plus(PASSED));
     }
 
     /** That includes a GPU which only matches the search once it has cooled down, or later jobs would keep it hot. */

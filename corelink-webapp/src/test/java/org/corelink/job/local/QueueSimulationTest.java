@@ -36,7 +36,7 @@ class QueueSimulationTest {
 
     private static String trace() {
         StringBuilder text = new StringBuilder();
-        for (int seed = 0; seed < 4; seed++) {
+        for (int seed = 0; seed < 8; seed++) {
             new QueueSimulation(seed, line -> text.append(line.get()).append('\n')).run();
         }
         return text.toString();

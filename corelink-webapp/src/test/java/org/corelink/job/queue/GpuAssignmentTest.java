@@ -139,6 +139,23 @@ class GpuAssignmentTest {
         assertThat(gpus(queue, late)).containsExactly(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {9, 11})
+    void largeJobOnlyUsesItsUsersTurnOnceItKeepsGpus(int minutes) {
+        TestQueue queue = open();
+        add(queue, request("anna", 1));
+        add(queue, request("chen", 2));
+        GpuRequest ending = add(queue, request("chen", 1));
+        add(queue, request("ben", 2));
+        GpuRequest small = add(queue, request("ben", 1));
+        GpuRequest colleagues = add(queue, request("anna", 1));
+        now = now.plus(Duration.ofMinutes(minutes));
+        running.remove(process(ending));
+        look(queue, NONE);
+        assertThat(gpus(queue, small)).hasSize(minutes < 10 ? 1 : 0);
+        assertThat(gpus(queue, colleagues)).isEmpty();
+    }
+
     private long addJob(TestQueue queue, String user, int count, @Nullable RunningProcess runner) {
         look(queue, NONE);
         return queue.add(
