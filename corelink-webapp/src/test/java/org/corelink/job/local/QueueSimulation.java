@@ -218,7 +218,8 @@ final class QueueSimulation {
         List<GpuRequest> rivals = queue.snapshot().line().get().stream()
                 .filter(other -> started.gpus.stream().allMatch(gpu -> isOpenTo(other, gpu)))
                 .filter(this::canRun)
-                .filter(other -> !job(other.program()).isLimited)
+                // A job with --max-running may be passed, but a large one can keep GPUs like any other.
+                .filter(other -> !job(other.program()).isLimited || other.count() > 1)
                 .toList();
         ledger.checkTurn(started, rivals);
         if (runningBefore.stream().anyMatch(other -> other.process != null && other.gpus.equals(started.gpus))) {
