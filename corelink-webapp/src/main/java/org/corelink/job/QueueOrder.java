@@ -1,17 +1,19 @@
 package org.corelink.job;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.corelink.shared.EnumWords;
 
 /** Who gets a node's next free GPU. */
@@ -36,21 +38,21 @@ public enum QueueOrder {
     }
 
     /**
-     * The order in which the jobs would start if none ended.
+     * The order in which the jobs would start if none ended. Each job is only chosen when the stream is asked for it.
      *
      * @param jobs oldest first
-     * @param gpus how many GPUs a job would get. A job with 0 keeps its position, but doesn't use its user's turn. Not asked if only one user waits
+     * @param gpus how many GPUs a job gets, which is asked after the stream has passed it on. A job with 0 doesn't use its user's turn
      * @param held the number of GPUs that each user has
      * @param served the users who have had jobs, the one with the latest start last
      */
-    public <T> List<T> sort(
+    public <T> Stream<T> sort(
             List<T> jobs,
             Function<T, String> user,
             ToIntFunction<T> gpus,
             Map<String, Integer> held,
             List<String> served) {
         if (this == FIFO) {
-            return jobs;
+            return jobs.stream();
         }
         Map<String, Turn<T>> turns = new HashMap<>();
         for (T job : jobs) {
@@ -65,25 +67,24 @@ public enum QueueOrder {
             turn.jobs.add(job);
         }
         if (turns.size() == 1) {
-            return jobs;
+            return jobs.stream();
         }
         Queue<Turn<T>> next = new PriorityQueue<>(
                 Comparator.<Turn<T>>comparingInt(turn -> turn.held).thenComparingInt(turn -> turn.lastStart));
         next.addAll(turns.values());
-        List<T> order = new ArrayList<>();
-        while (!next.isEmpty()) {
-            Turn<T> turn = next.remove();
-            order.add(turn.jobs.remove());
-            int count = gpus.applyAsInt(order.getLast());
-            if (count > 0) {
-                turn.held += count;
-                turn.lastStart = served.size() + order.size();
-            }
-            if (!turn.jobs.isEmpty()) {
-                next.add(turn);
-            }
-        }
-        return order;
+        AtomicInteger starts = new AtomicInteger(served.size());
+        return Stream.iterate(next.poll(), Objects::nonNull, turn -> {
+                    int count = gpus.applyAsInt(turn.jobs.remove());
+                    if (count > 0) {
+                        turn.held += count;
+                        turn.lastStart = starts.incrementAndGet();
+                    }
+                    if (!turn.jobs.isEmpty()) {
+                        next.add(turn);
+                    }
+                    return next.poll();
+                })
+                .map(turn -> turn.jobs.getFirst());
     }
 
     @Override

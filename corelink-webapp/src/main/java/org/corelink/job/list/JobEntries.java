@@ -112,7 +112,8 @@ public final class JobEntries {
         return Optional.ofNullable(nodes.get(node))
                 .map(NodeBookings::order)
                 .orElse(QueueOrder.FAIR)
-                .sort(byPlace, Job::user, Job::gpuCount, held, served);
+                .sort(byPlace, Job::user, Job::gpuCount, held, served)
+                .toList();
     }
 
     public JobEntry of(JobStatus status, @Nullable QueueSlot slot) {

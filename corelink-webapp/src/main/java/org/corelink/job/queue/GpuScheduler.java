@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -124,22 +125,28 @@ final class GpuScheduler {
 
     /** The order as it is now. Sorting is left to the reader, because most versions are never read. */
     Supplier<List<GpuRequest>> line(List<GpuRequest> waiting, List<Lease> held) {
-        Turns turns = turns(held);
+        Turns turns = turns(held, Map.of());
         List<GpuRequest> first = collecting.stream()
                 .filter(job -> job.phase instanceof Phase.Waiting)
                 .map(job -> job.request)
                 .toList();
-        return () -> turns.sort(first, waiting, request -> request, _ -> true);
+        return () -> turns.sort(first, turns.arrange(first, waiting, request -> request), request -> request, _ -> true)
+                .toList();
     }
 
-    /** A user holds the GPUs of {@code corelink run}, and others on which they have a job. */
-    private Turns turns(List<Lease> held) {
+    /** A user holds the GPUs of {@code corelink run}, also those that were just given to them, and others on which they have a job. */
+    private Turns turns(List<Lease> held, Map<QueueJob, List<Gpu>> given) {
         Map<String, Integer> counts = new HashMap<>();
         for (Gpu gpu : parts) {
             Set<String> users = new HashSet<>();
             held.stream()
                     .filter(lease -> lease.has(gpu))
                     .forEach(lease -> users.add(lease.reservation().user()));
+            given.forEach((job, gpus) -> {
+                if (gpus.stream().anyMatch(each -> each.parts().contains(gpu))) {
+                    users.add(job.request.user());
+                }
+            });
             // The sample can still list the processes of a job that has just returned the GPU.
             if (!returned.containsKey(gpu.index())) {
                 gpu.reading()
@@ -169,7 +176,7 @@ final class GpuScheduler {
      *   <li>or keeps the free ones from later jobs, if it has waited for ten minutes and could start once other jobs end.
      * </ol>
      *
-     * <p>A job can't get, join or keep a GPU on which it would run into another user's firm reservation. One that
+     * <p>Any other job leaves its user's turn to the next one. A job can't get, join or keep a GPU on which it would run into another user's firm reservation. One that
      * {@link RunningLimits} holds back takes no part.
      *
      * @param isReady any other job keeps its position, but blocks nobody
@@ -197,22 +204,19 @@ final class GpuScheduler {
         if (!sample.isOpen() || (left.isEmpty() && shared.isEmpty())) {
             return given;
         }
-        Turns turns = turns(held);
+        Turns turns = turns(held, given);
         Predicate<QueueJob> isWaiting =
                 job -> !given.containsKey(job) && isReady.test(job) && !job.request.isAfter(sample.reboot());
-        Predicate<QueueJob> fitsFreeGpu =
-                oncePerKind(job -> !freeFor(job.request, left).isEmpty() && couldStart.test(job));
-        Predicate<QueueJob> hasEnough = oncePerKind(job ->
-                withEnough(freeFor(job.request, left), job.request).findAny().isPresent());
-        // A large job that can neither start nor keep GPUs leaves its user's turn to a smaller one.
-        Predicate<QueueJob> competes =
-                isWaiting.and(fitsFreeGpu).and(hasEnough.or(isAbsent).or(job -> mayKeep(job, now)));
+        List<Gpu> free = List.copyOf(left);
+        // Joining a shared GPU only counts if the job could have had a free one.
+        Predicate<QueueJob> hasUsedTurn = job -> kept.containsValue(job.number)
+                || (given.containsKey(job) && !freeFor(job.request, free).isEmpty());
         List<QueueJob> queued = jobs.stream()
                 .filter(job -> job.phase instanceof Phase.Queued && !heldBack.contains(job))
                 // Such a job has left its slot to a later one.
                 .filter(job -> job.labels.options().maxRunning() == null || couldStart.test(job))
                 .toList();
-        List<QueueJob> line = turns.sort(collecting, queued, each -> each.request, competes);
+        List<QueueJob> line = turns.arrange(collecting, queued, job -> job.request);
         // The jobs that were offered a GPU together all get it, although the first start ends their user's turn.
         for (QueueJob job : shared.isEmpty() ? List.<QueueJob>of() : line) {
             if (job.phase instanceof Phase.Offered offered && isWaiting.test(job)) {
@@ -225,15 +229,15 @@ final class GpuScheduler {
             }
         }
         Set<RequestKind> unsatisfied = new HashSet<>();
-        for (QueueJob job : line) {
-            if (left.isEmpty() && shared.isEmpty()) {
-                break;
-            }
+        Iterator<QueueJob> next =
+                turns.sort(collecting, line, job -> job.request, hasUsedTurn).iterator();
+        while (!(left.isEmpty() && shared.isEmpty()) && next.hasNext()) {
+            QueueJob job = next.next();
             if (job.share() > 1 && isWaiting.test(job)) {
                 shared.join(
                                 job,
                                 gpu -> isUsableWhenReturned(gpu, job.request),
-                                group -> hasTurn(group, turns, line, isWaiting.and(couldStart)))
+                                group -> hasTurn(group, turns(held, given), line, isWaiting.and(couldStart)))
                         .ifPresent(gpu -> given.put(job, List.of(gpu)));
             }
             if (!left.isEmpty() && isWaiting.test(job) && !unsatisfied.contains(kind(job.request))) {
@@ -258,7 +262,12 @@ final class GpuScheduler {
                 ? line.stream()
                         .filter(job ->
                                 order == QueueOrder.FIFO || job.request.user().equals(user))
-                : turns.withoutGpuOf(user).sort(collecting, line, job -> job.request, competes).stream();
+                : turns.withoutGpuOf(user)
+                        .sort(
+                                collecting,
+                                turns.arrange(collecting, line, job -> job.request),
+                                job -> job.request,
+                                competes);
         return next.filter(competes).findFirst().filter(group::matches).isPresent();
     }
 
@@ -331,17 +340,14 @@ final class GpuScheduler {
                 .pick(suitable, request.count());
         if (chosen.isPresent()) {
             chosen.get().forEach(gpu -> left.removeAll(gpu.parts()));
-        } else if (mayKeep(job, now) && !attainable.apply(job).isEmpty()) {
+        } else if (now.hasReached(request.since().plus(PASSED))
+                && !attainable.apply(job).isEmpty()) {
             keep(job, attainable.apply(job), left);
             if (order == QueueOrder.FAIR) {
                 collecting.add(job);
             }
         }
         return chosen;
-    }
-
-    private static boolean mayKeep(QueueJob job, Moment now) {
-        return now.hasReached(job.request.since().plus(PASSED));
     }
 
     /** That includes a GPU which only matches the search once it has cooled down, or later jobs would keep it hot. */

@@ -213,18 +213,28 @@ final class QueueSimulation {
         ledger.checkEnd(recorder.records(), this::canRun, client -> presence(client) != Presence.GONE);
     }
 
-    /** Only jobs that could have used its GPU compete with one that has started. */
+    /** Only jobs that could have used its GPU compete with one that has started. The order of a user's simultaneous starts is unknown. */
     private void checkFairness(Job started, List<Job> runningBefore) {
+        List<Gpu> taken = running().stream()
+                .filter(job ->
+                        !runningBefore.contains(job) && job.request.user().equals(started.request.user()))
+                .flatMap(job -> job.gpus.stream())
+                .toList();
         List<GpuRequest> rivals = queue.snapshot().line().get().stream()
-                .filter(other -> started.gpus.stream().allMatch(gpu -> isOpenTo(other, gpu)))
+                .filter(other -> taken.stream().allMatch(gpu -> isOpenTo(other, gpu)))
                 .filter(this::canRun)
-                // A job with --max-running may be passed, but a large one can keep GPUs like any other.
-                .filter(other -> !job(other.program()).isLimited || other.count() > 1)
+                // A job with --max-running may be passed. So may a large one, unless it can keep GPUs.
+                .filter(other -> other.count() == 1 ? !job(other.program()).isLimited : canKeepGpus(other))
                 .toList();
         ledger.checkTurn(started, rivals);
         if (runningBefore.stream().anyMatch(other -> other.process != null && other.gpus.equals(started.gpus))) {
             ledger.checkJoin(started, rivals);
         }
+    }
+
+    private boolean canKeepGpus(GpuRequest request) {
+        return host.now().uptime().minus(request.since()).toMinutes() >= 10
+                || request.client().isCommand();
     }
 
     /** Whether an idle node has enough whole GPUs or enough MIG instances for it. */

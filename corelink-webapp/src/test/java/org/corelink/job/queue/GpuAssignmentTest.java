@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.corelink.job.JobOptions;
 import org.corelink.job.QueueOrder;
 import org.corelink.job.queue.QueueClient.Presence;
@@ -30,6 +31,7 @@ import org.corelink.shared.text.PeriodEnd;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class GpuAssignmentTest {
@@ -156,11 +158,44 @@ class GpuAssignmentTest {
         assertThat(gpus(queue, colleagues)).isEmpty();
     }
 
+    /** Two GPUs get free at once. Chen is first, and takes the one without which Ben's older job can't start. */
+    @ParameterizedTest
+    @CsvSource({"2, false", "1, true"})
+    void jobThatLosesItsGpuToAColleagueLeavesItsUsersTurnToTheNext(int count, boolean isPicky) {
+        TestQueue queue = open();
+        GpuRequest ending = add(queue, request("dana", 2));
+        add(queue, request("anna", 1));
+        add(queue, request("dana", 1));
+        long first = addJob(queue, "chen", 1, gpu -> gpu.index() == 0, null);
+        addJob(queue, "ben", count, gpu -> !isPicky || gpu.index() == 0, null);
+        long younger = addJob(queue, "ben", 1, null);
+        addJob(queue, "anna", 1, null);
+        running.remove(process(ending));
+        look(queue, NONE);
+        assertThat(queue.snapshot().starting()).containsExactlyInAnyOrder(first, younger);
+    }
+
+    @Test
+    void usersAlternateWhenAllGpusGetFreeAtOnce() {
+        TestQueue queue = open();
+        GpuRequest ending = add(queue, request("chen", 4));
+        List<GpuRequest> waiting = Stream.of("anna", "anna", "anna", "ben", "ben", "ben")
+                .map(user -> add(queue, request(user, 1)))
+                .toList();
+        running.remove(process(ending));
+        look(queue, NONE);
+        assertThat(waiting).map(request -> gpus(queue, request).size()).containsExactly(1, 1, 0, 1, 1, 0);
+    }
+
     private long addJob(TestQueue queue, String user, int count, @Nullable RunningProcess runner) {
+        return addJob(queue, user, count, _ -> true, runner);
+    }
+
+    private long addJob(TestQueue queue, String user, int count, GpuChoice choice, @Nullable RunningProcess runner) {
         look(queue, NONE);
         return queue.add(
                 new GpuRequest(
-                        QueueClient.runner(1_000, runner), user, "train.py", count, _ -> true, null, uptime(), null),
+                        QueueClient.runner(1_000, runner), user, "train.py", count, choice, null, uptime(), null),
                 "/",
                 null);
     }
