@@ -176,8 +176,8 @@ final class GpuScheduler {
      *   <li>or keeps the free ones from later jobs, if it has waited for ten minutes and could start once other jobs end.
      * </ol>
      *
-     * <p>Any other job leaves its user's turn to the next one. A job can't get, join or keep a GPU on which it would run into another user's firm reservation. One that
-     * {@link RunningLimits} holds back takes no part.
+     * <p>A job that does none of these leaves its user's turn to the next one. A job can't get, join or keep a GPU on which it would run into another
+     * user's firm reservation. One that {@link RunningLimits} holds back takes no part.
      *
      * @param isReady any other job keeps its position, but blocks nobody
      * @param isAbsent whether its command has yet to reconnect, and to say which GPUs it can use
