@@ -893,6 +893,23 @@ class OvernightSweepIT {
                 .hasSize(6);
     }
 
+    /** Each command takes longer than a search waits for the records of another node. */
+    @Test
+    void killAndRerunKnowTheEndOfALongCommand() throws IOException {
+        try {
+            assertThat(ws1.runAs("ben", """
+                ids=($(corelink run -d --node ws2 --name saving --param n=1..16 \\
+                    sh -c 'trap "sleep 4; exit 143" TERM; echo ready; sleep 100{n} & wait' 2>/dev/null))
+                until corelink logs $ids 2>/dev/null | grep -q ready; do sleep 0.2; done
+                corelink kill --yes saving >/dev/null; corelink rerun --yes --all sweep:$ids >/dev/null; corelink kill --yes saving
+                """).lines())
+                    .filteredOn(line -> line.matches("(Killed|Cancelled) ws2/.*"))
+                    .hasSize(16);
+        } finally {
+            ws2.runAs("ben", "corelink kill --yes --force saving || true");
+        }
+    }
+
     @Test
     void editReachesAnotherNode() throws IOException {
         String running = ws1.runAs("ben", "corelink run -d --node ws2 -n 4 --name edited sleep 1000");

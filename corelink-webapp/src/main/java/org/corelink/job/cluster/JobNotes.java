@@ -65,6 +65,11 @@ public final class JobNotes {
         }
     }
 
+    /** Whether one of the lines for {@link #add} is about a job of this node. */
+    static boolean namesJobOf(String node, String text) {
+        return text.lines().anyMatch(line -> line.startsWith(node + "/", line.indexOf('\t') + 1));
+    }
+
     private static String printable(String text) {
         return PrintableText.isPrintable(text, MAX_TEXT) ? text : PrintableText.clean(text, MAX_TEXT);
     }

@@ -82,6 +82,14 @@ public final class JobTracker {
         lastSent.put(user, now);
     }
 
+    /** A command sends its notes once the jobs are submitted, which can be long after their node was chosen. */
+    public void onNotes(String user, String text, ClusterView view, Instant now) {
+        notes.add(user, text, now);
+        if (view.nodes().stream().anyMatch(node -> !node.self() && JobNotes.namesJobOf(node.name(), text))) {
+            onSentElsewhere(user, now);
+        }
+    }
+
     public synchronized Optional<Instant> lastSentElsewhere(String user) {
         return Optional.ofNullable(lastSent.get(user));
     }

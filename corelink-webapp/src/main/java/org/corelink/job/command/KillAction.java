@@ -41,7 +41,13 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         List<String> words = arguments.words();
         Optional<Instant> since = ClientSteps.since(arguments);
         if (since.isPresent()) {
-            return report(JobLookup.read(words), since.get());
+            // The other nodes have responded by now, which takes as long as their jobs need to exit.
+            jobs.tracker()
+                    .lastKilledElsewhere(jobs.caller().user())
+                    .filter(time -> time.toEpochMilli() == since.get().toEpochMilli())
+                    .ifPresent(
+                            _ -> jobs.tracker().onKilledElsewhere(jobs.caller().user(), jobs.now()));
+            return words.isEmpty() ? new ClientSteps().reply() : report(JobLookup.read(words), since.get());
         }
         if (arguments.has(CommandSyntax.FORWARDED)) {
             return kill(jobs.forwarded(words));
@@ -119,7 +125,8 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         List<JobId> awaited = Stream.concat(
                         own.stream().filter(id -> !refused.contains(id)), inSlurm.jobs().keySet().stream())
                 .toList();
-        if (own.size() < all.size()) {
+        boolean hasOtherNodes = own.size() < all.size();
+        if (hasOtherNodes) {
             jobs.tracker().onKilledElsewhere(jobs.caller().user(), jobs.now());
         }
         jobs.forward(all, JobSyntax.KILL, this::passOn, steps);
@@ -127,7 +134,8 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
             steps.warn("Warning: --again has no effect on Slurm's jobs, because Slurm only sends SIGTERM once.");
         }
         inSlurm.cancel(arguments.has(JobSyntax.FORCE), steps);
-        return (awaited.isEmpty() ? steps : steps.again(jobs.now(), jobs.now(), passOn(awaited))).reply();
+        return (awaited.isEmpty() && !hasOtherNodes ? steps : steps.again(jobs.now(), jobs.now(), passOn(awaited)))
+                .reply();
     }
 
     private Signal signal() {

@@ -158,7 +158,8 @@ public final class Reserving implements Feature {
                                         new SlurmGate(runs, jobs, slurm, recorder.orElseThrow()),
                                         takesTurnsInSlurm),
                                 new SweepIds((since, filter) -> findJobs(since, filter, listing)))
-                        .commands(() -> console.get(JobTracker.class).notes()))
+                        .commands((user, text) ->
+                                console.get(JobTracker.class).onNotes(user, text, console.view(), Instant.now())))
                 .orElse(List.of());
         queue.ifPresent(runs -> console.add(JobOutput.class, runs.output()));
         queue.ifPresent(QueueServer::start);

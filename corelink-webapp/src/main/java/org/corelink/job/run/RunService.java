@@ -2,15 +2,13 @@ package org.corelink.job.run;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.BiConsumer;
 import org.corelink.job.JobOptions;
 import org.corelink.job.WaitReason;
-import org.corelink.job.cluster.NoteStore;
 import org.corelink.job.local.JobRecorder;
 import org.corelink.job.local.LogEnd;
 import org.corelink.job.local.RunRequest;
@@ -57,7 +55,8 @@ public final class RunService {
         admission = new Admission(messages, accounts);
     }
 
-    public List<LocalCommand> commands(Supplier<NoteStore> notes) {
+    /** {@code onNotes} gets a user and the lines of {@code lib/job-note}. */
+    public List<LocalCommand> commands(BiConsumer<String, String> onNotes) {
         List<QueueProtocol.Request> requests = new ArrayList<>(new RunnerService(queue, recorder).requests());
         RerunService reruns = new RerunService(queue, recorder.records());
         requests.addAll(reruns.requests());
@@ -68,7 +67,7 @@ public final class RunService {
         requests.add(QueueProtocol.Request.of(
                 "options", RunQuestion.FIELDS, (message, _, connection) -> checkOptions(message, connection)));
         requests.add(QueueProtocol.Request.of("note", "text", (message, client, connection) -> {
-            notes.get().add(RunQuestion.user(client), message.text("text"), Instant.now());
+            onNotes.accept(RunQuestion.user(client), message.text("text"));
             connection.send("ok");
         }));
         requests.add(queue.output().request());

@@ -232,6 +232,15 @@ class JobTrackerTest {
         return new ReservationReading(List.of(Reservation.ofSlurm(gpus, "anna", null, name)), null, List.of());
     }
 
+    @ParameterizedTest
+    @CsvSource({"ws2/17, true", "ws1/17, false", "slurm/17, false", "ws20/17, false"})
+    void onlyANoteOfAnotherNodesJobCountsAsSent(String id, boolean isSent) {
+        ClusterView view = Views.view(1, Views.self(Views.node("ws1", 0)), Views.node("ws2", 0));
+        watch.onNotes("anna", START.getEpochSecond() + "\t" + id + "\t/home\t\tws2/train.py\n", view, START);
+        assertThat(watch.lastSentElsewhere("anna")).isEqualTo(Optional.of(START).filter(_ -> isSent));
+        assertThat(watch.lastSentElsewhere("ben")).isEmpty();
+    }
+
     @Test
     void processesThatStartTogetherAreARun() {
         List<Job> runs = jobs(view(Rank.DIFFERENT, false, 0));
