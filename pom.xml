@@ -82,19 +82,19 @@
     <corelink.trial.jobs>400</corelink.trial.jobs>
 
     <tomcat.version>11.0.30</tomcat.version>
-    <mojarra.version>4.1.6</mojarra.version>
-    <weld.version>6.0.4.Final</weld.version>
+    <mojarra.version>4.1.24</mojarra.version>
+    <weld.version>6.0.5.Final</weld.version>
     <jandex.version>3.6.1</jandex.version>
     <primefaces.version>15.0.13</primefaces.version>
     <angus-mail.version>2.0.5</angus-mail.version>
-    <atmosphere.version>4.0.33</atmosphere.version>
+    <atmosphere.version>4.0.76</atmosphere.version>
     <libpam4j.version>1.11</libpam4j.version>
     <jna.version>5.19.1</jna.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <commonmark.version>0.33.0</commonmark.version>
     <commons-exec.version>1.6.0</commons-exec.version>
     <picocli.version>4.7.7</picocli.version>
-    <jline.version>3.30.17</jline.version>
+    <jline.version>4.7.1</jline.version>
     <jackson.version>3.3.1</jackson.version>
     <jspecify.version>1.0.1</jspecify.version>
     <slf4j.version>2.0.20</slf4j.version>
@@ -103,6 +103,7 @@
     <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <subethasmtp.version>7.2.2</subethasmtp.version>
+    <!-- Later versions print a text into the log of every test run that is not about the tests. -->
     <jqwik.version>1.9.3</jqwik.version>
     <jazzer.version>0.30.0</jazzer.version>
     <archunit.version>1.5.1</archunit.version>
@@ -111,17 +112,17 @@
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <jacoco.version>0.8.16</jacoco.version>
-    <errorprone.version>2.52.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <palantir-java-format.version>2.90.0</palantir-java-format.version>
 
-    <!-- Plug-ins must run on the Maven 3.6.3 of Ubuntu 22.04. -->
+    <maven-enforcer.version>3.8.0</maven-enforcer.version>
     <maven-toolchains.version>3.3.0</maven-toolchains.version>
     <maven-resources.version>3.5.0</maven-resources.version>
     <maven-compiler.version>3.16.0</maven-compiler.version>
     <maven-jar.version>3.5.1</maven-jar.version>
-    <surefire.version>3.6.1</surefire.version>
-    <build-helper.version>3.6.2</build-helper.version>
-    <exec-plugin.version>3.6.4</exec-plugin.version>
+    <surefire.version>3.7.0</surefire.version>
+    <build-helper.version>3.9.1</build-helper.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
     <jandex-plugin.version>3.6.0</jandex-plugin.version>
     <maven-war.version>3.5.1</maven-war.version>
     <maven-dependency.version>3.11.0</maven-dependency.version>
@@ -131,7 +132,7 @@
     <maven-install.version>3.2.0</maven-install.version>
     <maven-deploy.version>3.2.0</maven-deploy.version>
     <maven-site.version>3.22.0</maven-site.version>
-    <versions-plugin.version>2.23.0</versions-plugin.version>
+    <versions-plugin.version>2.26.1</versions-plugin.version>
   </properties>
 
   <dependencyManagement>
@@ -361,6 +362,25 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${maven-enforcer.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>CoreLink needs Maven 3.10 or later, but this is ${maven.version}. Install it, or use ./corelink or ./verify, which download it.</message>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <!-- Maven itself may run on JDK 17; everything of ours is compiled and tested by JDK 25. -->
         <artifactId>maven-toolchains-plugin</artifactId>
         <executions>
@@ -503,7 +523,8 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode</arg>
+                <!-- MixedMutabilityReturnType rejects an early "return List.of()" in a method that otherwise fills an ArrayList. -->
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MixedMutabilityReturnType:OFF</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

@@ -352,7 +352,7 @@
         <dependency>
           <groupId>org.pitest</groupId>
           <artifactId>pitest-command-line</artifactId>
-          <version>1.30.1</version>
+          <version>1.31.0</version>
           <scope>test</scope>
         </dependency>
         <dependency>

@@ -5,7 +5,7 @@
 
 SCRIPTS_DIRECTORY=$(readlink -f "${BASH_SOURCE[0]%/*}")
 readonly SCRIPTS_DIRECTORY
-readonly MAVEN_VERSION=3.9.11 MAVEN_BYTES=9160848 MAVEN_SHA256=4b7195b6a4f5c81af4c0212677a32ee8143643401bc6e1e8412e6b06ea82beac
+readonly MAVEN_VERSION=3.10.3 MAVEN_BYTES=9323722 MAVEN_SHA256=b1700e1b386c37af31b844749c33b478b7074646af6bd7f399eede47538176a1
 readonly MAVEN_URL=${CORELINK_MAVEN_URL:-https://archive.apache.org/dist/maven/maven-3/$MAVEN_VERSION/binaries/apache-maven-$MAVEN_VERSION-bin.tar.gz}
 
 # download_cache: prints the directory for downloads. It belongs to the owner of the sources, with sudo too.
@@ -29,7 +29,7 @@ download() {
 # download_maven CACHE: leaves Maven in CACHE/maven-<version>, or nothing.
 download_maven() {
     cache=$1 subject=Maven server=$MAVEN_URL
-    advice="You can also put Maven's mvn on your PATH, or set CORELINK_MAVEN_URL to a copy of apache-maven-$MAVEN_VERSION-bin.tar.gz."
+    advice="You can also put the mvn of Maven $MIN_MAVEN or later on your PATH, or set CORELINK_MAVEN_URL to a copy of apache-maven-$MAVEN_VERSION-bin.tar.gz."
     begin_download
     [[ ! -x $cache/maven-$MAVEN_VERSION/bin/mvn ]] || return 0
     say "downloading Maven $MAVEN_VERSION, $((MAVEN_BYTES / 1000000)) MB, to $cache"

@@ -7,6 +7,7 @@
 readonly FAILED=1
 readonly PREREQUISITE_MISSING=3
 readonly JDK_VERSION=25
+readonly MIN_MAVEN=3.10
 readonly JDK_PACKAGE=openjdk-$JDK_VERSION-jdk-headless
 readonly JDK_ADVICE="You can also install a JDK $JDK_VERSION yourself \
 (for example https://adoptium.net/temurin/releases/?version=$JDK_VERSION) and run: JAVA_HOME=<its directory> $0"
@@ -19,6 +20,8 @@ export HOME
 
 # need_maven can choose another one.
 MVN=mvn
+# Atmosphere's POM names repositories that the build doesn't need. In .mvn/maven.config, an older Maven would only say that the option is unknown.
+export MAVEN_ARGS="--ignore-transitive-repositories ${MAVEN_ARGS-}"
 
 # shellcheck source=corelink-host/src/main/sh/glibc.sh
 source "${BASH_SOURCE[0]%/*}/glibc.sh"
@@ -214,34 +217,19 @@ prefer_portable_jdk() {
     say "Using $JDK instead."
 }
 
-# Sets MVN to a Maven that starts on our JDK.
+# Sets MVN to a Maven that is new enough. Those of Debian and Ubuntu aren't.
 need_maven() {
-    local downloaded
-    downloaded=$(download_cache)/maven-$MAVEN_VERSION/bin/mvn
-    if ! command -v mvn >/dev/null && [[ ! -x $downloaded ]]; then
-        if command -v apt-get >/dev/null && can_install maven; then
-            install_packages Maven maven
-        else
-            say "Maven is missing, and ${NOT_INSTALLABLE:-this system has no apt-get}"
-        fi
+    local version='' cause="Maven is missing"
+    if command -v mvn >/dev/null; then
+        version=$(MAVEN_ARGS='' maven "$ROOT" --version 2>/dev/null | sed -nE 's/.*Apache Maven ([0-9.]+).*/\1/p') || true
+        printf '%s\n' "$MIN_MAVEN" "$version" | sort -C -V && return
+        cause="$(command -v mvn) is Maven $version, but the build needs $MIN_MAVEN"
+        [[ $version ]] || cause="$(command -v mvn) doesn't start on JDK $JDK_VERSION"
     fi
-    command -v mvn >/dev/null && maven_starts && return
-    if [[ ! -x $downloaded ]]; then
-        ! command -v mvn >/dev/null || say "$(command -v mvn) doesn't start on JDK $JDK_VERSION"
-        download download_maven
-    fi
-    MVN=$downloaded
-}
-
-# Ubuntu 20.04's Maven doesn't start on Java 16 or later. Its version doesn't tell, so this builds an empty project.
-maven_starts() {
-    local folder status=0
-    folder=$(as_owner "$ROOT" mktemp -d) || return 0
-    as_owner "$folder" tee "$folder/pom.xml" >/dev/null \
-        <<<'<project><modelVersion>4.0.0</modelVersion><groupId>a</groupId><artifactId>a</artifactId><version>1</version></project>'
-    MAVEN_ARGS='' maven "$folder" --offline validate &>/dev/null || status=$?
-    as_owner "$folder" rm -r "$folder"
-    return "$status"
+    MVN=$(download_cache)/maven-$MAVEN_VERSION/bin/mvn
+    [[ ! -x $MVN ]] || return 0
+    say "$cause"
+    download download_maven
 }
 
 # need_modules ARCHITECTURE: sets JMODS to the modules of a JDK for another architecture, from which jlink makes a runtime.

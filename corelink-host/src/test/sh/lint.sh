@@ -1,8 +1,6 @@
 # shellcheck shell=bash
 # Static checks. To be sourced, after tests.sh.
 
-readonly ESLINT_PACKAGES=(eslint@9.39.5 @eslint/js@9.39.5 globals@17.15.1)
-
 begin_lint() {
     build -q -N verify -Dcorelink.format=all || end "$FAILED" "The format check failed. Nothing else was run."
     begin scripts check_scripts
@@ -55,10 +53,11 @@ check_scripts() (
 # ESLint, on all JavaScript files except those in exempt.txt. That list only shrinks.
 check_javascript() {
     local config=$ROOT/corelink-webapp/src/test/eslint tool=$ROOT/target/eslint files
-    if [[ $(cat "$tool/installed" 2>/dev/null) != "${ESLINT_PACKAGES[*]}" ]]; then
-        npm install --silent --no-audit --no-fund --ignore-scripts --prefix "$tool" "${ESLINT_PACKAGES[@]}" \
-            || end "$PREREQUISITE_MISSING" "npm can't download ESLint. Check the network."
-        echo "${ESLINT_PACKAGES[*]}" >"$tool/installed"
+    if ! cmp -s "$config/package.json" "$tool/installed"; then
+        install -D -m 644 "$config/package.json" "$tool/package.json"
+        npm install --loglevel error --engine-strict --include dev --no-audit --no-fund --ignore-scripts --prefix "$tool" \
+            || end "$PREREQUISITE_MISSING" "npm can't install ESLint. Put Node.js 26 or later on the PATH, and check the network."
+        cp "$config/package.json" "$tool/installed"
     fi
     # Node.js looks for the imported packages beside the configuration.
     cp "$config/eslint.config.mjs" "$tool"

@@ -132,7 +132,7 @@ need_earlier_release() {
 
 # The accessibility checks for PagesIT.
 need_axe() {
-    local folder=$ROOT/corelink-webapp/target/axe version=4.14.1
+    local folder=$ROOT/corelink-webapp/target/axe version=4.14.2
     [[ -e $folder/$version/package/axe.min.js ]] && return
     mkdir -p "$folder/$version"
     say "fetching axe-core $version"

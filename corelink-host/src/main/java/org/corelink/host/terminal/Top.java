@@ -95,6 +95,8 @@ public final class Top {
                 .system(true)
                 .dumb(false)
                 .nativeSignals(false)
+                // Otherwise, JLine sends the terminal a query, and reads what the user has typed with the answer.
+                .graphemeCluster(false)
                 .build();
     }
 
@@ -146,13 +148,13 @@ public final class Top {
     /** Draws the screen if it has changed. */
     private Viewport draw(TopState state) {
         ListingPoller.Polled polled = poller.newest();
-        Size size = new Size(terminal.getWidth(), terminal.getHeight());
+        Size size = new Size(terminal.getColumns(), terminal.getRows());
         long age = (System.nanoTime() - polled.nanos()) / NANOS_PER_SECOND;
         Picture picture = new Picture(
                 state, size, polled.nanos(), polled.problem(), polled.problem().isEmpty() ? 0 : age);
         if (!picture.equals(drawn)) {
             if (drawn == null || !size.equals(drawn.size())) {
-                display.resize(size.rows(), size.columns());
+                display.resize(org.jline.terminal.Size.of(size.columns(), size.rows()));
                 display.clear();
                 terminal.puts(Capability.clear_screen);
             }

@@ -8,18 +8,20 @@ import java.util.List;
 import org.corelink.host.release.ServedConsole;
 import org.corelink.server.Version;
 import org.corelink.testing.NeedsRoot;
+import org.corelink.testing.Prerequisites;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Both commands of the README on a node without a JDK and Maven, with the real build. Needs root. */
 @NeedsRoot
+@Prerequisites("maven")
 class FreshHostBuildIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("corelink.libraries"));
 
     /** One test class is enough to see that {@code ./verify} can run them. */
     private static final String ONE_TEST = """
         case " $* " in *" verify "*) set -- "$@" -pl corelink-gossip -Dtest=RecencyTest -DskipITs ;; esac
-        exec /usr/bin/mvn "$@"
+        exec /home/anna/.cache/corelink/maven-*/bin/mvn "$@"
         """;
 
     @TempDir
@@ -30,14 +32,16 @@ class FreshHostBuildIT {
         try (TemurinServer server = TemurinServer.with(folder, Path.of(System.getProperty("java.home")));
                 FreshHost node = FreshHost.withClone(server)) {
             node.copyToHome(REPOSITORY, ".m2/repository");
-            Path maven = node.inside(FreshHost.HOME.resolve("corelink/.mvn"));
-            Files.writeString(Files.createDirectories(maven).resolve("maven.config"), "--offline\n");
+            Files.copy(Path.of("../target/apache-maven-bin.tar.gz"), node.inside(Path.of("/maven.tar.gz")));
+            Files.writeString(node.inside(FreshHost.HOME.resolve("corelink/.mvn/maven.config")), "--offline\n");
 
             // A release has only the number. Other builds add their commit, which is unknown on a host without Git.
             String number = Version.CURRENT.replaceFirst("\\+.*", "");
             boolean isUnreleased = node.run("grep -m 1 '^## ' CHANGELOG.md").contains("unreleased");
             String commit = isUnreleased ? "+unknown" : "";
-            assertThat(node.run("./corelink --version || cat corelink-host/target/build.log"))
+            assertThat(node.run("CORELINK_MAVEN_URL=file:///maven.tar.gz ./corelink --version || cat"
+                            + " corelink-host/target/build.log"))
+                    .contains("downloading Eclipse Temurin", "downloading Maven")
                     .endsWith("\nCoreLink " + number + commit + "\n0");
 
             ServedConsole.installGpus(node.inside(Path.of("/usr/local/bin")));

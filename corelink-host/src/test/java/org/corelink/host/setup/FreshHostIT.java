@@ -9,7 +9,7 @@ import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Both commands of the README on a node without a JDK and Maven, up to the build, which is a stand-in. Needs root. */
+/** Both commands of the README on a node without a JDK, up to the build: Maven is a stand-in. Needs root. */
 @NeedsRoot
 class FreshHostIT {
     private static final Path STUBS = Path.of("/stubs");
@@ -18,7 +18,7 @@ class FreshHostIT {
 
     /** Builds an application that prints its arguments, or reports one test. */
     private static final String MAVEN = """
-        case "$*" in *' validate') exit ;; esac
+        case "$*" in *--version) exec echo Apache Maven 3.10.0 ;; esac
         echo "$JAVA_HOME: $*" >>/tmp/maven
         chmod a+w /tmp/maven 2>/dev/null
         image=/home/anna/corelink/corelink-host/target/corelink
@@ -55,12 +55,12 @@ class FreshHostIT {
     void bothCommandsInstallWhatTheyNeed() throws Exception {
         try (TemurinServer server = TemurinServer.withStub(folder);
                 FreshHost node = FreshHost.withClone(server)) {
-            node.program(STUBS.resolve("mvn"), MAVEN);
+            node.program(Path.of("/usr/local/bin/mvn"), MAVEN);
             node.program(STUBS.resolve("npm"), NPM);
             Files.createFile(node.inside(STUBS.resolve("all")));
 
             assertThat(node.run("./corelink --version"))
-                    .contains("installing curl", "downloading Eclipse Temurin", "installing maven", "building CoreLink")
+                    .contains("installing curl", "downloading Eclipse Temurin", "building CoreLink")
                     .endsWith("started --version\n0");
             assertThat(node.run("./corelink --version")).startsWith("started").endsWith("--version\n0");
             assertThat(node.inside(MAVEN_LOG)).content().startsWith(JDK + ": ").hasLineCount(1);
@@ -68,9 +68,9 @@ class FreshHostIT {
                     .as("files of root in the user's home")
                     .isEqualTo("\n0");
 
-            node.run("rm -r /home/anna/.cache /usr/bin/mvn " + MAVEN_LOG);
+            node.run("rm -r /home/anna/.cache " + MAVEN_LOG);
             assertThat(node.run("./verify"))
-                    .contains("downloading Eclipse Temurin", "installing maven", "1 passed, 0 failed")
+                    .contains("downloading Eclipse Temurin", "1 passed, 0 failed")
                     .doesNotContain("chromium")
                     .endsWith("\n0");
             assertThat(node.inside(MAVEN_LOG)).content().startsWith(JDK + ": ").contains(" verify ");

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.corelink.host.release.Shell;
 import org.corelink.testing.NeedsRoot;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,23 +80,27 @@ class PackagesIT {
                 .isEqualTo("\n0");
     }
 
-    /** That of Ubuntu 20.04 only fails once it has a project to build. */
     @ParameterizedTest
-    @CsvSource({"true, 0, mvn", "true, 1, downloaded", "false, 0, mvn", "false, 1, downloaded"})
-    void mavenIsOnlyDownloadedIfThatOfTheSystemDoesNotStart(boolean isInstalled, int exitCode, String chosen)
-            throws Exception {
-        program("packaged", "case \"$*\" in *pom.xml*) exit " + exitCode + " ;; esac");
-        program("apt-cache", "echo Package: $2");
-        program("apt-get", "mv \"$HOME/packaged\" \"$HOME/mvn\"");
+    @CsvSource(delimiter = '|', textBlock = """
+        echo Apache Maven 3.10.0     | using mvn
+        echo Apache Maven 3.11.2     | using mvn
+        echo Apache Maven 4.0.0-rc-4 | using mvn
+        echo Apache Maven 3.9.16     | is Maven 3.9.16, but the build needs 3.10 download_maven using downloaded
+        exit 1                       | doesn't start on JDK 25 download_maven using downloaded
+                                     | Maven is missing download_maven using downloaded
+        """)
+    void mavenIsOnlyDownloadedIfThatOfTheSystemWillNotDo(@Nullable String installed, String expected) throws Exception {
+        if (installed != null) {
+            program("mvn", installed);
+        }
         String hideOtherMaven =
                 "command() { if [[ $2 == mvn ]]; then ls \"$HOME/mvn\" 2>/dev/null; else builtin command \"$@\"; fi;"
                         + " }; ";
         // The owner of the checkout may have no access to the stand-ins.
         String stayRoot = "as_owner() { \"${@:2}\"; }; ";
-        String output = bash((isInstalled ? "apt-get; " : "") + hideOtherMaven + stayRoot
+        String output = bash(hideOtherMaven + stayRoot
                 + "JDK=jdk; download() { echo \"$1\"; }; need_maven; echo \"using ${MVN/*maven-3*/downloaded}\"");
-        assertThat(output).endsWith("using " + chosen + "\n0");
-        assertThat(output.contains("doesn't start on JDK 25\ndownload_maven")).isEqualTo(exitCode != 0);
+        assertThat(output.replace('\n', ' ')).endsWith(expected + " 0");
     }
 
     private String asUser(String script) throws Exception {

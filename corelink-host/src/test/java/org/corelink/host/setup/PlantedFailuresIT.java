@@ -5,7 +5,6 @@ import static org.corelink.host.setup.VerifyScripts.write;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.corelink.testing.NeedsPrograms;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code ./verify} with the real Maven, JUnit and jqwik, on a module of planted tests. */
-@NeedsPrograms("mvn")
 class PlantedFailuresIT {
     private static final String MODULE = """
         <project xmlns="http://maven.apache.org/POM/4.0.0">
@@ -102,6 +100,7 @@ class PlantedFailuresIT {
         return VerifyScripts.run(root, """
             settings=(--offline '-Dmaven.repo.local=%s')
             unset MAVEN_BASEDIR MAVEN_PROJECTBASEDIR
+            need_maven
             build_application() { build -q -pl corelink-gossip process-test-classes; }
             """.formatted(System.getProperty("corelink.libraries")) + script);
     }
