@@ -113,7 +113,7 @@
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <jacoco.version>0.8.16</jacoco.version>
     <errorprone.version>2.54.0</errorprone.version>
-    <palantir-java-format.version>2.90.0</palantir-java-format.version>
+    <palantir-java-format.version>2.103.0</palantir-java-format.version>
 
     <maven-enforcer.version>3.8.0</maven-enforcer.version>
     <maven-toolchains.version>3.3.0</maven-toolchains.version>

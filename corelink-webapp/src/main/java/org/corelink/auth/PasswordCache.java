@@ -42,12 +42,11 @@ public final class PasswordCache {
 
     private record Asked(FutureTask<Verdict> answer, long nanos) {
         boolean holds(long nowNanos) {
-            Duration kept =
-                    switch (answer.state()) {
-                        case RUNNING -> ACCEPTED;
-                        case SUCCESS -> lifeOf(answer.resultNow());
-                        case FAILED, CANCELLED -> Duration.ZERO;
-                    };
+            Duration kept = switch (answer.state()) {
+                case RUNNING -> ACCEPTED;
+                case SUCCESS -> lifeOf(answer.resultNow());
+                case FAILED, CANCELLED -> Duration.ZERO;
+            };
             return nowNanos - nanos < kept.toNanos();
         }
 

@@ -50,12 +50,11 @@ public final class Permission {
      * audit log. Blocks; any thread.
      */
     public Verdict ask(HttpServletRequest request, Role role) throws InterruptedException {
-        Verdict verdict =
-                switch (request.getAuthType()) {
-                    case HttpServletRequest.BASIC_AUTH -> ofPassword(request, role);
-                    case TOKEN_AUTH -> request.isUserInRole(role.roleName()) ? Verdict.GRANTED : Verdict.DENIED;
-                    case null, default -> ofSession(request, role);
-                };
+        Verdict verdict = switch (request.getAuthType()) {
+            case HttpServletRequest.BASIC_AUTH -> ofPassword(request, role);
+            case TOKEN_AUTH -> request.isUserInRole(role.roleName()) ? Verdict.GRANTED : Verdict.DENIED;
+            case null, default -> ofSession(request, role);
+        };
         if (verdict == Verdict.DENIED) {
             String user = request.getRemoteUser() == null ? "" : request.getRemoteUser();
             audit.record(AuditEvent.of("denied", request.getRemoteAddr(), user)

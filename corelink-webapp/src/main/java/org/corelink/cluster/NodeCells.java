@@ -86,14 +86,13 @@ final class NodeCells {
 
     /** How much it needs a look: sorts the state's column. */
     static double severity(NodeView node) {
-        double rank =
-                switch (node.membership()) {
-                    case ONLINE -> 0;
-                    case LEFT -> 1;
-                    case SUSPECT -> 2;
-                    case STALE -> 3;
-                    case DOWN -> 4;
-                };
+        double rank = switch (node.membership()) {
+            case ONLINE -> 0;
+            case LEFT -> 1;
+            case SUSPECT -> 2;
+            case STALE -> 3;
+            case DOWN -> 4;
+        };
         return node.membership() != MemberState.LEFT && node.isInTrouble() ? rank + 0.5 : rank;
     }
 

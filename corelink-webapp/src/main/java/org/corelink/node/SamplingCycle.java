@@ -235,14 +235,13 @@ final class SamplingCycle {
     /** The GPUs shown are those of the last sample that listed any. */
     private ReadingAges ages(long nowNanos) {
         return ReadingAges.of(source -> {
-            Timed<?> answer =
-                    switch (source) {
-                        case GPUS -> Objects.requireNonNull(memory).shown();
-                        case LINKS -> links.newest();
-                        case CLOCK -> clock.newest();
-                        case SYSTEM -> host.newest();
-                        case DISK -> disk.newest();
-                    };
+            Timed<?> answer = switch (source) {
+                case GPUS -> Objects.requireNonNull(memory).shown();
+                case LINKS -> links.newest();
+                case CLOCK -> clock.newest();
+                case SYSTEM -> host.newest();
+                case DISK -> disk.newest();
+            };
             return answer == null ? null : (Long) TimeUnit.NANOSECONDS.toMillis(nowNanos - answer.nanos());
         });
     }

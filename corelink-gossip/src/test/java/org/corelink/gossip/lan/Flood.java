@@ -75,13 +75,12 @@ final class Flood implements AutoCloseable {
     }
 
     private ByteBuffer prepared(int number) {
-        byte[] bytes =
-                switch (number % 5) {
-                    case 0 -> garbage(random.nextInt(1, 200));
-                    case 1 -> garbage(LONG_BYTES);
-                    case 2 -> sealed();
-                    default -> heartbeat("x" + number);
-                };
+        byte[] bytes = switch (number % 5) {
+            case 0 -> garbage(random.nextInt(1, 200));
+            case 1 -> garbage(LONG_BYTES);
+            case 2 -> sealed();
+            default -> heartbeat("x" + number);
+        };
         return ByteBuffer.allocateDirect(bytes.length).put(bytes).flip();
     }
 

@@ -154,14 +154,13 @@ class GossipAgentTest {
     }
 
     private static byte[] anything(RandomGenerator random) {
-        byte[] bytes =
-                switch (random.nextInt(5)) {
-                    case 0 -> heartbeat("b" + random.nextInt(6), random.nextInt(50), "{}");
-                    case 1 -> OPEN.encode(new Beat(Origin.of(new NodeId("00000000000000b1"), 1, 5)));
-                    case 2 -> request("self");
-                    case 3 -> OPEN.encode(new Beat(Origin.of(SELF, 7, 77)));
-                    default -> heartbeat("b" + random.nextInt(6), 1, "{\"bad\":1}");
-                };
+        byte[] bytes = switch (random.nextInt(5)) {
+            case 0 -> heartbeat("b" + random.nextInt(6), random.nextInt(50), "{}");
+            case 1 -> OPEN.encode(new Beat(Origin.of(new NodeId("00000000000000b1"), 1, 5)));
+            case 2 -> request("self");
+            case 3 -> OPEN.encode(new Beat(Origin.of(SELF, 7, 77)));
+            default -> heartbeat("b" + random.nextInt(6), 1, "{\"bad\":1}");
+        };
         if (random.nextInt(4) == 0) {
             bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
         }

@@ -45,12 +45,11 @@ public final class StreamTerminal implements Terminal {
 
     @Override
     public void print(Severity severity, String line) {
-        String colour =
-                switch (severity) {
-                    case OK -> "green";
-                    case WARN -> "yellow";
-                    case FAIL -> "red,bold";
-                };
+        String colour = switch (severity) {
+            case OK -> "green";
+            case WARN -> "yellow";
+            case FAIL -> "red,bold";
+        };
         // Only the severity is interpreted as mark-up. The line may contain any characters.
         String word = Ansi.AUTO.string("@|" + colour + " " + severity + "|@");
         print(word + " ".repeat(Severity.FAIL.name().length() - severity.name().length()) + "  " + line);

@@ -200,13 +200,12 @@ final class PamFrame {
      */
     static PamQuestion decodeQuestion(byte[] body, Prompter prompter) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(body));
-        PamQuestion question =
-                switch (kind(in)) {
-                    case SIGN_IN -> PamQuestion.signIn(text(in), text(in), text(in));
-                    case DIALOGUE -> PamQuestion.signIn(text(in), text(in), text(in), prompter);
-                    case REVIEW -> PamQuestion.review(text(in));
-                    default -> throw new FormatException("not a question");
-                };
+        PamQuestion question = switch (kind(in)) {
+            case SIGN_IN -> PamQuestion.signIn(text(in), text(in), text(in));
+            case DIALOGUE -> PamQuestion.signIn(text(in), text(in), text(in), prompter);
+            case REVIEW -> PamQuestion.review(text(in));
+            default -> throw new FormatException("not a question");
+        };
         requireEnd(in);
         return question;
     }
@@ -218,15 +217,14 @@ final class PamFrame {
      */
     static PamAnswer decodeAnswer(byte[] body) throws IOException {
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(body));
-        PamAnswer answer =
-                switch (kind(in)) {
-                    case GRANTED -> granted(in);
-                    case REFUSED -> new PamAnswer.Refused();
-                    case EXPIRED -> new PamAnswer.PasswordExpired(text(in));
-                    case BUSY -> new PamAnswer.Busy();
-                    case FAILED -> new PamAnswer.Failed(text(in));
-                    default -> throw new FormatException("not an answer");
-                };
+        PamAnswer answer = switch (kind(in)) {
+            case GRANTED -> granted(in);
+            case REFUSED -> new PamAnswer.Refused();
+            case EXPIRED -> new PamAnswer.PasswordExpired(text(in));
+            case BUSY -> new PamAnswer.Busy();
+            case FAILED -> new PamAnswer.Failed(text(in));
+            default -> throw new FormatException("not an answer");
+        };
         requireEnd(in);
         return answer;
     }

@@ -36,115 +36,104 @@ public final class DetailJson {
 
     /** Writes the fields of one object. */
     public static void write(JsonFields json, Detail detail) {
-        var _ =
-                switch (detail) {
-                    case Detail.None _ -> json.text("type", "none");
-                    case Detail.Text(String text) -> json.text("type", "text").text("text", text);
-                    case Detail.DriverFault(String message) ->
-                        json.text("type", "driver-fault").text("message", message);
-                    case Detail.GpuFault(String message) ->
-                        json.text("type", "gpu-fault").text("message", message);
-                    case Detail.GpuMissing(String message) ->
-                        json.text("type", "gpu-missing").text("message", message);
-                    case Detail.Recovery recovery ->
-                        json.text("type", "recovery").text("action", EnumWords.of(recovery.action()));
-                    case Detail.Xid(int xid) -> json.text("type", "xid").number("xid", xid);
-                    case Detail.EccErrors(int count) ->
-                        json.text("type", "ecc-errors").number("count", count);
-                    case Detail.Temperature(Integer celsius, boolean throttled) ->
-                        json.text("type", "temperature")
-                                .number("celsius", celsius)
-                                .flag("throttled", throttled);
-                    case Detail.Throttling(List<ThrottleReason> reasons) ->
-                        json.text("type", "throttling")
-                                .texts(
-                                        "reasons",
-                                        reasons.stream().map(EnumWords::of).toList());
-                    case Detail.UnlistedProcesses(int count) ->
-                        json.text("type", "unlisted-processes").number("count", count);
-                    case Detail.DiskSpace(String mount, int free) ->
-                        json.text("type", "disk-space").text("mount", mount).number("freePercent", free);
-                    case Detail.Inodes(String mount, int free) ->
-                        json.text("type", "inodes").text("mount", mount).number("freePercent", free);
-                    case Detail.HungMounts(List<HangingMount> mounts) ->
-                        json.text("type", "hung-mounts")
-                                .objects(
-                                        "mounts",
-                                        mounts,
-                                        (fields, each) -> fields.text("mount", each.mount())
-                                                .text("source", each.source()));
-                    case Detail.MountPoints(List<String> mounts) ->
-                        json.text("type", "mount-points").texts("mountPoints", mounts);
-                    case Detail.NarrowLink(int count, int expected) ->
-                        json.text("type", "narrow-link").number("count", count).number("expected", expected);
-                    case Detail.SlowClock(int mhz, int expected) ->
-                        json.text("type", "slow-clock")
-                                .number("hertz", mhz * HERTZ_PER_MHZ)
-                                .number("expectedHertz", expected * HERTZ_PER_MHZ);
-                    case Detail.SlowPcie(int generation, int expected) ->
-                        json.text("type", "slow-pcie")
-                                .number("generation", generation)
-                                .number("expectedGeneration", expected);
-                    case Detail.SlowPorts(List<Detail.SlowPort> ports) ->
-                        json.text("type", "slow-ports")
-                                .objects(
-                                        "ports",
-                                        ports,
-                                        (fields, port) -> fields.text("name", port.name())
-                                                .number("bitsPerSecond", port.mbit() * BITS_PER_MBIT)
-                                                .number("bestBitsPerSecond", port.bestMbit() * BITS_PER_MBIT));
-                    case Detail.Updates(List<String> packages, int more) ->
-                        json.text("type", "updates").texts("packages", packages).number("more", more);
-                    case Detail.SlurmState(String node, String state, String reason) ->
-                        json.text("type", "slurm-state")
-                                .text("slurmNode", node)
-                                .text("slurmState", state)
-                                .text("message", reason);
-                    case Detail.CpuOffload(String model, int percent) ->
-                        json.text("type", "cpu-offload").text("model", model).number("cpuPercent", percent);
-                    case Detail.Certificate(long days) ->
-                        json.text("type", "certificate").number("daysLeft", days);
-                    case Detail.ClockOffset(double seconds) ->
-                        json.text("type", "clock-offset").number("seconds", seconds);
-                    case Detail.Outlier outlier ->
-                        json.text("type", "outlier")
-                                .text("metric", EnumWords.of(outlier.metric()))
-                                .text("value", outlier.value())
-                                .text("usual", outlier.usual())
-                                .number("others", outlier.others());
-                    case Detail.Reboot(PreviousBoot cause) -> writeBoot(json.text("type", "reboot"), cause);
-                    case Outage outage -> writeOutage(json.text("type", "outage"), outage);
-                    case Detail.StalledJob job ->
-                        json.text("type", "stalled-job")
-                                .text("user", job.user())
-                                .text("program", job.program())
-                                .number("waitingGpus", job.waitingGpus())
-                                .number("totalGpus", job.totalGpus())
-                                .object("cause", fields -> write(fields, job.cause()));
-                    case Detail.FailedJob job ->
-                        json.text("type", "failed-job")
-                                .text("user", job.user())
-                                .text("program", job.program())
-                                .number("runtimeSeconds", job.runtime().toSeconds())
-                                .object("cause", fields -> write(fields, job.cause()));
-                    case Detail.StrayJob(String user, String program) ->
-                        json.text("type", "stray-job").text("user", user).text("program", program);
-                    case Detail.FailingJobs(List<String> users) ->
-                        json.text("type", "failing-jobs").texts("users", users);
-                    case Detail.ProcessExit(ExitReason reason) -> writeExit(json.text("type", "process-exit"), reason);
-                    case Detail.NodeOffline _ -> json.text("type", "node-offline");
-                    case Detail.IdleGpu _ -> json.text("type", "idle-gpu");
-                    case Detail.GpuProblem problem -> {
-                        write(
-                                json.text("type", "gpu-problem").text("key", problem.key()),
-                                problem.detail(),
-                                problem.errors());
-                        yield json;
-                    }
-                    case Detail.RejectedPackets(RejectReason reason) ->
-                        json.text("type", "rejected-packets").text("reason", EnumWords.of(reason));
-                    case Detail.RemovedByAdmin _ -> json.text("type", "removed-by-admin");
-                };
+        var _ = switch (detail) {
+            case Detail.None _ -> json.text("type", "none");
+            case Detail.Text(String text) -> json.text("type", "text").text("text", text);
+            case Detail.DriverFault(String message) ->
+                json.text("type", "driver-fault").text("message", message);
+            case Detail.GpuFault(String message) ->
+                json.text("type", "gpu-fault").text("message", message);
+            case Detail.GpuMissing(String message) ->
+                json.text("type", "gpu-missing").text("message", message);
+            case Detail.Recovery recovery ->
+                json.text("type", "recovery").text("action", EnumWords.of(recovery.action()));
+            case Detail.Xid(int xid) -> json.text("type", "xid").number("xid", xid);
+            case Detail.EccErrors(int count) -> json.text("type", "ecc-errors").number("count", count);
+            case Detail.Temperature(Integer celsius, boolean throttled) ->
+                json.text("type", "temperature").number("celsius", celsius).flag("throttled", throttled);
+            case Detail.Throttling(List<ThrottleReason> reasons) ->
+                json.text("type", "throttling")
+                        .texts("reasons", reasons.stream().map(EnumWords::of).toList());
+            case Detail.UnlistedProcesses(int count) ->
+                json.text("type", "unlisted-processes").number("count", count);
+            case Detail.DiskSpace(String mount, int free) ->
+                json.text("type", "disk-space").text("mount", mount).number("freePercent", free);
+            case Detail.Inodes(String mount, int free) ->
+                json.text("type", "inodes").text("mount", mount).number("freePercent", free);
+            case Detail.HungMounts(List<HangingMount> mounts) ->
+                json.text("type", "hung-mounts")
+                        .objects(
+                                "mounts",
+                                mounts,
+                                (fields, each) ->
+                                        fields.text("mount", each.mount()).text("source", each.source()));
+            case Detail.MountPoints(List<String> mounts) ->
+                json.text("type", "mount-points").texts("mountPoints", mounts);
+            case Detail.NarrowLink(int count, int expected) ->
+                json.text("type", "narrow-link").number("count", count).number("expected", expected);
+            case Detail.SlowClock(int mhz, int expected) ->
+                json.text("type", "slow-clock")
+                        .number("hertz", mhz * HERTZ_PER_MHZ)
+                        .number("expectedHertz", expected * HERTZ_PER_MHZ);
+            case Detail.SlowPcie(int generation, int expected) ->
+                json.text("type", "slow-pcie").number("generation", generation).number("expectedGeneration", expected);
+            case Detail.SlowPorts(List<Detail.SlowPort> ports) ->
+                json.text("type", "slow-ports")
+                        .objects(
+                                "ports",
+                                ports,
+                                (fields, port) -> fields.text("name", port.name())
+                                        .number("bitsPerSecond", port.mbit() * BITS_PER_MBIT)
+                                        .number("bestBitsPerSecond", port.bestMbit() * BITS_PER_MBIT));
+            case Detail.Updates(List<String> packages, int more) ->
+                json.text("type", "updates").texts("packages", packages).number("more", more);
+            case Detail.SlurmState(String node, String state, String reason) ->
+                json.text("type", "slurm-state")
+                        .text("slurmNode", node)
+                        .text("slurmState", state)
+                        .text("message", reason);
+            case Detail.CpuOffload(String model, int percent) ->
+                json.text("type", "cpu-offload").text("model", model).number("cpuPercent", percent);
+            case Detail.Certificate(long days) ->
+                json.text("type", "certificate").number("daysLeft", days);
+            case Detail.ClockOffset(double seconds) ->
+                json.text("type", "clock-offset").number("seconds", seconds);
+            case Detail.Outlier outlier ->
+                json.text("type", "outlier")
+                        .text("metric", EnumWords.of(outlier.metric()))
+                        .text("value", outlier.value())
+                        .text("usual", outlier.usual())
+                        .number("others", outlier.others());
+            case Detail.Reboot(PreviousBoot cause) -> writeBoot(json.text("type", "reboot"), cause);
+            case Outage outage -> writeOutage(json.text("type", "outage"), outage);
+            case Detail.StalledJob job ->
+                json.text("type", "stalled-job")
+                        .text("user", job.user())
+                        .text("program", job.program())
+                        .number("waitingGpus", job.waitingGpus())
+                        .number("totalGpus", job.totalGpus())
+                        .object("cause", fields -> write(fields, job.cause()));
+            case Detail.FailedJob job ->
+                json.text("type", "failed-job")
+                        .text("user", job.user())
+                        .text("program", job.program())
+                        .number("runtimeSeconds", job.runtime().toSeconds())
+                        .object("cause", fields -> write(fields, job.cause()));
+            case Detail.StrayJob(String user, String program) ->
+                json.text("type", "stray-job").text("user", user).text("program", program);
+            case Detail.FailingJobs(List<String> users) ->
+                json.text("type", "failing-jobs").texts("users", users);
+            case Detail.ProcessExit(ExitReason reason) -> writeExit(json.text("type", "process-exit"), reason);
+            case Detail.NodeOffline _ -> json.text("type", "node-offline");
+            case Detail.IdleGpu _ -> json.text("type", "idle-gpu");
+            case Detail.GpuProblem problem -> {
+                write(json.text("type", "gpu-problem").text("key", problem.key()), problem.detail(), problem.errors());
+                yield json;
+            }
+            case Detail.RejectedPackets(RejectReason reason) ->
+                json.text("type", "rejected-packets").text("reason", EnumWords.of(reason));
+            case Detail.RemovedByAdmin _ -> json.text("type", "removed-by-admin");
+        };
     }
 
     private static JsonFields writeBoot(JsonFields json, PreviousBoot boot) {

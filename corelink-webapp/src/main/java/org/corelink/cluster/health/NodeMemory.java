@@ -139,14 +139,13 @@ record NodeMemory(
     /** Empty after a normal shutdown. */
     private Optional<Problem> reboot(Observation node, Instant now) {
         PreviousBoot before = node.state().host().system().machine().previousBoot();
-        ProblemKind kind =
-                switch (cause(node.state())) {
-                    case CRASH -> ProblemKind.CRASHED;
-                    case POWER -> ProblemKind.POWER_LOST;
-                    case UNKNOWN -> ProblemKind.REBOOT;
-                    case SHUTDOWN -> null;
-                    case UNOBSERVED -> stopped ? null : ProblemKind.REBOOT;
-                };
+        ProblemKind kind = switch (cause(node.state())) {
+            case CRASH -> ProblemKind.CRASHED;
+            case POWER -> ProblemKind.POWER_LOST;
+            case UNKNOWN -> ProblemKind.REBOOT;
+            case SHUTDOWN -> null;
+            case UNOBSERVED -> stopped ? null : ProblemKind.REBOOT;
+        };
         Detail detail = new Detail.Reboot(before == null ? PreviousBoot.UNOBSERVED : before);
         return Optional.ofNullable(kind).map(known -> new Problem(known, null, now, detail, node.node()));
     }

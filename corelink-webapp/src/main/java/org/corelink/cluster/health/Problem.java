@@ -110,12 +110,11 @@ public record Problem(
 
     /** The same for these GPUs. */
     public String command(List<Integer> all) {
-        String mount =
-                switch (detail) {
-                    case Detail.DiskSpace disk -> disk.mount();
-                    case Detail.Inodes disk -> disk.mount();
-                    default -> "";
-                };
+        String mount = switch (detail) {
+            case Detail.DiskSpace disk -> disk.mount();
+            case Detail.Inodes disk -> disk.mount();
+            default -> "";
+        };
         String name = detail instanceof Detail.SlurmState slurm ? slurm.node() : node;
         return hostStep().command(name, all, mount.startsWith("/") ? mount : "/");
     }

@@ -543,29 +543,28 @@ public enum ProblemKind {
 
     /** The kind of a problem with this key and these details; empty for a key that only a later release knows. */
     public static Optional<ProblemKind> of(String key, Detail detail) {
-        ProblemKind exact =
-                switch (detail) {
-                    case Detail.DriverFault _ -> DRIVER_FAILS;
-                    case Detail.GpuFault _ -> GPU_FAILS;
-                    case Detail.GpuMissing _ -> GPU_MISSING;
-                    case Detail.Recovery(Action action) ->
-                        switch (action) {
-                            case REBOOT -> RESTART_ADVISED;
-                            case RESET -> RESET_ADVISED;
-                            case DRAIN_PEERS -> PEERS_ADVISED;
-                        };
-                    case Detail.Xid(int xid) -> GpuErrors.kindOf(xid);
-                    case Detail.EccErrors _ -> MEMORY_ERROR;
-                    case Detail.Temperature temperature -> temperature.throttled() ? HEAT : HOT;
-                    case Detail.Inodes _ -> INODES_LOW;
-                    case Detail.Reboot(PreviousBoot cause) ->
-                        switch (cause.end()) {
-                            case CRASH -> CRASHED;
-                            case POWER -> POWER_LOST;
-                            case UNKNOWN, UNOBSERVED, SHUTDOWN -> REBOOT;
-                        };
-                    default -> null;
+        ProblemKind exact = switch (detail) {
+            case Detail.DriverFault _ -> DRIVER_FAILS;
+            case Detail.GpuFault _ -> GPU_FAILS;
+            case Detail.GpuMissing _ -> GPU_MISSING;
+            case Detail.Recovery(Action action) ->
+                switch (action) {
+                    case REBOOT -> RESTART_ADVISED;
+                    case RESET -> RESET_ADVISED;
+                    case DRAIN_PEERS -> PEERS_ADVISED;
                 };
+            case Detail.Xid(int xid) -> GpuErrors.kindOf(xid);
+            case Detail.EccErrors _ -> MEMORY_ERROR;
+            case Detail.Temperature temperature -> temperature.throttled() ? HEAT : HOT;
+            case Detail.Inodes _ -> INODES_LOW;
+            case Detail.Reboot(PreviousBoot cause) ->
+                switch (cause.end()) {
+                    case CRASH -> CRASHED;
+                    case POWER -> POWER_LOST;
+                    case UNKNOWN, UNOBSERVED, SHUTDOWN -> REBOOT;
+                };
+            default -> null;
+        };
         return Stream.concat(
                         Stream.ofNullable(exact), Stream.concat(Stream.of(GPU_LOST, REBOOT), Arrays.stream(values())))
                 .filter(kind -> kind.key.equals(key))

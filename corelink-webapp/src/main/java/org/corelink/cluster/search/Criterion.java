@@ -175,11 +175,10 @@ sealed interface Criterion
     record Known(Column of, boolean wanted) implements Criterion {
         @Override
         public boolean matches(Row row, SearchContext context) {
-            Object value =
-                    switch (of.meaning()) {
-                        case Amount amount -> amount.value().at(row, context.nowNanos());
-                        case Words words -> words.words().apply(row);
-                    };
+            Object value = switch (of.meaning()) {
+                case Amount amount -> amount.value().at(row, context.nowNanos());
+                case Words words -> words.words().apply(row);
+            };
             return (value != null) == wanted;
         }
 

@@ -89,14 +89,13 @@ public record RowSelection(Query query, List<SortKey> sort, Set<Column> columns,
             Collection<Column> usual,
             Function<String, QueryResult> parser) {
         List<String> faults = new ArrayList<>();
-        Query query =
-                switch (parser.apply(parameter.apply(QUERY).orElse(""))) {
-                    case QueryResult.Understood(Query understood) -> understood;
-                    case QueryResult.Misunderstood(String message, int _) -> {
-                        faults.add(message);
-                        yield Query.ALL;
-                    }
-                };
+        Query query = switch (parser.apply(parameter.apply(QUERY).orElse(""))) {
+            case QueryResult.Understood(Query understood) -> understood;
+            case QueryResult.Misunderstood(String message, int _) -> {
+                faults.add(message);
+                yield Query.ALL;
+            }
+        };
         List<SortKey> sort = sort(parameter.apply(SORT).orElse(""), faults);
         Set<Column> columns = columns(parameter.apply(COLUMNS).orElse(""), usual, faults);
         String trouble = parameter.apply(TROUBLE).orElse("");

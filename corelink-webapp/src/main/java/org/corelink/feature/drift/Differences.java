@@ -104,12 +104,11 @@ public final class Differences implements Feature {
     }
 
     private static FoundProblem problem(Difference card) {
-        Detail.Outlier.Metric metric =
-                switch (card.trait()) {
-                    case IDLE_TEMPERATURE -> Detail.Outlier.Metric.IDLE_TEMPERATURE;
-                    case IDLE_POWER -> Detail.Outlier.Metric.IDLE_POWER;
-                    default -> Detail.Outlier.Metric.LOAD_TEMPERATURE;
-                };
+        Detail.Outlier.Metric metric = switch (card.trait()) {
+            case IDLE_TEMPERATURE -> Detail.Outlier.Metric.IDLE_TEMPERATURE;
+            case IDLE_POWER -> Detail.Outlier.Metric.IDLE_POWER;
+            default -> Detail.Outlier.Metric.LOAD_TEMPERATURE;
+        };
         Detail outlier = new Detail.Outlier(metric, card.value(), card.usual(), card.others());
         return new FoundProblem(
                 card.node(), new Problem(ProblemKind.CARD_DIFFERS, card.gpus().getFirst(), null, outlier, card.host()));

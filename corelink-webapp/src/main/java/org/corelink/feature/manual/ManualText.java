@@ -93,12 +93,11 @@ public record ManualText(String title, List<Section> sections, String html) {
                 texts.putLast(section, texts.getOrDefault(section, ""));
             } else {
                 String text = TEXT.render(node);
-                String block =
-                        switch (node) {
-                            case Paragraph _ -> text.replace('\n', ' ');
-                            case TableBlock _ -> text.replace("| ", " · ");
-                            default -> text;
-                        };
+                String block = switch (node) {
+                    case Paragraph _ -> text.replace('\n', ' ');
+                    case TableBlock _ -> text.replace("| ", " · ");
+                    default -> text;
+                };
                 texts.merge(texts.lastEntry().getKey(), block + "\n", String::concat);
             }
         }

@@ -116,16 +116,15 @@ public record ListedJob(JobEntry entry, Map<NodeId, NodeView> nodes, Instant now
 
     @Override
     public @Nullable Double measure(Measure measure) {
-        Number value =
-                switch (measure) {
-                    case GPUS -> entry.gpus();
-                    case UTIL -> entry.metrics().utilizationPercent();
-                    case VRAM -> entry.metrics().gpuMemoryBytes();
-                    case CPU -> entry.metrics().cpuCores();
-                    case RAM -> entry.metrics().ramBytes();
-                    case RUNTIME -> seconds(entry.group() == JobEntry.State.QUEUED ? null : entry.runtime(now));
-                    case WAITED -> seconds(entry.waited(now));
-                };
+        Number value = switch (measure) {
+            case GPUS -> entry.gpus();
+            case UTIL -> entry.metrics().utilizationPercent();
+            case VRAM -> entry.metrics().gpuMemoryBytes();
+            case CPU -> entry.metrics().cpuCores();
+            case RAM -> entry.metrics().ramBytes();
+            case RUNTIME -> seconds(entry.group() == JobEntry.State.QUEUED ? null : entry.runtime(now));
+            case WAITED -> seconds(entry.waited(now));
+        };
         return value == null
                 ? null
                 : (Double) (value.doubleValue() / (measure == Measure.VRAM || measure == Measure.RAM ? MIB : 1));

@@ -50,11 +50,10 @@ final class ReserveAction {
         this.options = options;
         this.time = time;
         view = desk.view();
-        Query query =
-                switch (Query.parse(options.search(), view)) {
-                    case QueryResult.Understood(Query understood) -> understood;
-                    case QueryResult.Misunderstood(String message, int _) -> throw CommandException.usage(message);
-                };
+        Query query = switch (Query.parse(options.search(), view)) {
+            case QueryResult.Understood(Query understood) -> understood;
+            case QueryResult.Misunderstood(String message, int _) -> throw CommandException.usage(message);
+        };
         picker = new GpuPicker(
                 booking(List.of(0)),
                 query,

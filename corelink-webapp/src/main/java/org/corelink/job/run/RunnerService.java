@@ -79,13 +79,12 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
 
     private void skip(QueueMessage message, RunningProcess client, LocalConnection connection)
             throws IOException, CommandException {
-        QueueEvent.Skip.Verdict verdict =
-                switch (message.text("outcome")) {
-                    case "later" -> QueueEvent.Skip.Verdict.LATER;
-                    case "started" -> QueueEvent.Skip.Verdict.STARTED;
-                    case "discarded" -> QueueEvent.Skip.Verdict.DISCARDED;
-                    default -> QueueEvent.Skip.Verdict.FAILED;
-                };
+        QueueEvent.Skip.Verdict verdict = switch (message.text("outcome")) {
+            case "later" -> QueueEvent.Skip.Verdict.LATER;
+            case "started" -> QueueEvent.Skip.Verdict.STARTED;
+            case "discarded" -> QueueEvent.Skip.Verdict.DISCARDED;
+            default -> QueueEvent.Skip.Verdict.FAILED;
+        };
         // A runner of 0.03.1 takes the permission to wait for a sign of a boot.
         String note = message.text("reason").replace(" after the reboot.", ".");
         queue.thread.post(

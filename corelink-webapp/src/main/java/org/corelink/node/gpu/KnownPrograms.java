@@ -81,12 +81,11 @@ public final class KnownPrograms {
         if (isService(name)) {
             return ProcessKind.SERVICE;
         }
-        boolean isDesktop =
-                switch (type) {
-                    case GRAPHICS -> !isWork(name);
-                    case COMPUTE_AND_GRAPHICS -> isRemoteDesktop(name) || isDesktop(name) || isOfDesktopFamily(name);
-                    case COMPUTE, MPS -> isRemoteDesktop(name);
-                };
+        boolean isDesktop = switch (type) {
+            case GRAPHICS -> !isWork(name);
+            case COMPUTE_AND_GRAPHICS -> isRemoteDesktop(name) || isDesktop(name) || isOfDesktopFamily(name);
+            case COMPUTE, MPS -> isRemoteDesktop(name);
+        };
         return isDesktop ? ProcessKind.DESKTOP : ProcessKind.JOB;
     }
 }

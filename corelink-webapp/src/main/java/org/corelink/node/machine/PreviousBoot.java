@@ -48,14 +48,13 @@ public record PreviousBoot(End end, String evidence) {
 
     /** {@code "crashed (Kernel panic - not syncing: Fatal exception)"}. */
     public String inWords() {
-        String how =
-                switch (end) {
-                    case UNOBSERVED -> "unknown";
-                    case SHUTDOWN -> "clean shutdown";
-                    case CRASH -> "crashed";
-                    case POWER -> "power loss or hard reset";
-                    case UNKNOWN -> "unclean shutdown";
-                };
+        String how = switch (end) {
+            case UNOBSERVED -> "unknown";
+            case SHUTDOWN -> "clean shutdown";
+            case CRASH -> "crashed";
+            case POWER -> "power loss or hard reset";
+            case UNKNOWN -> "unclean shutdown";
+        };
         return evidence.isEmpty() ? how : how + " (" + evidence + ")";
     }
 }

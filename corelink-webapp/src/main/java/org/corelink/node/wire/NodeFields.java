@@ -275,12 +275,11 @@ final class NodeFields {
     }
 
     private static String textOf(NetworkLink link) {
-        String duplex =
-                switch (link.duplex()) {
-                    case FULL -> " full";
-                    case HALF -> " half";
-                    case UNKNOWN -> "";
-                };
+        String duplex = switch (link.duplex()) {
+            case FULL -> " full";
+            case HALF -> " half";
+            case UNKNOWN -> "";
+        };
         return link.name() + " " + link.mbit() + "/" + link.maxMbit() + duplex;
     }
 

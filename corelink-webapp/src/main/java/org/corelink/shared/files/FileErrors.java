@@ -22,22 +22,21 @@ public final class FileErrors {
 
     /** The same without the file. */
     public static String reason(IOException error) {
-        String reason =
-                switch (error) {
-                    case FileSystemException failed when failed.getReason() != null -> failed.getReason();
-                    case AccessDeniedException _ -> "Permission denied";
-                    case NoSuchFileException _ -> "No such file or directory";
-                    case NotDirectoryException _ -> "Not a directory";
-                    case FileAlreadyExistsException _ -> "File exists";
-                    case DirectoryNotEmptyException _ -> "Directory not empty";
-                    case FileSystemException _ -> null;
-                    // An exception that only wraps another one has that one's class name in its message.
-                    default ->
-                        error.getCause() instanceof IOException cause
-                                        && cause.toString().equals(error.getMessage())
-                                ? describe(cause)
-                                : error.getMessage();
-                };
+        String reason = switch (error) {
+            case FileSystemException failed when failed.getReason() != null -> failed.getReason();
+            case AccessDeniedException _ -> "Permission denied";
+            case NoSuchFileException _ -> "No such file or directory";
+            case NotDirectoryException _ -> "Not a directory";
+            case FileAlreadyExistsException _ -> "File exists";
+            case DirectoryNotEmptyException _ -> "Directory not empty";
+            case FileSystemException _ -> null;
+            // An exception that only wraps another one has that one's class name in its message.
+            default ->
+                error.getCause() instanceof IOException cause
+                                && cause.toString().equals(error.getMessage())
+                        ? describe(cause)
+                        : error.getMessage();
+        };
         return Objects.requireNonNullElse(reason, "Input/output error");
     }
 }

@@ -71,12 +71,11 @@ public final class EventStreams implements ChangeListener, HttpSessionListener, 
             fromEvent = lastEvent;
         }
         Snapshot snapshot = snapshots.apply(from);
-        byte[] first =
-                switch (feed) {
-                    case CLUSTER -> StreamEvent.snapshot(viewId(snapshot), ClusterJson.cluster(snapshot));
-                    case EVENTS ->
-                        StreamEvent.position(eventId(snapshot, fromEvent), ClusterJson.position(snapshot, fromEvent));
-                };
+        byte[] first = switch (feed) {
+            case CLUSTER -> StreamEvent.snapshot(viewId(snapshot), ClusterJson.cluster(snapshot));
+            case EVENTS ->
+                StreamEvent.position(eventId(snapshot, fromEvent), ClusterJson.position(snapshot, fromEvent));
+        };
         return Optional.of(new Opened(client, first));
     }
 

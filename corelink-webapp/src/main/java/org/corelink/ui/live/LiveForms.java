@@ -62,13 +62,12 @@ final class LiveForms implements PerRequestBroadcastFilter {
 
     /** A stream gets nothing until {@link #onGreeted}: a page takes the first text for the library's greeting. */
     void onOpen(AtmosphereResource page) {
-        Part part =
-                switch (page.getRequest().getParameter(PART)) {
-                    case "alerts" -> Part.ALERT_COUNT;
-                    case NODES -> Part.NODE_LIST;
-                    case "jobs" -> LiveHandler.isDisplay(page.getRequest()) ? Part.EVERYTHING : Part.JOBS;
-                    case null, default -> Part.EVERYTHING;
-                };
+        Part part = switch (page.getRequest().getParameter(PART)) {
+            case "alerts" -> Part.ALERT_COUNT;
+            case NODES -> Part.NODE_LIST;
+            case "jobs" -> LiveHandler.isDisplay(page.getRequest()) ? Part.EVERYTHING : Part.JOBS;
+            case null, default -> Part.EVERYTHING;
+        };
         boolean isStream = page.transport() == TRANSPORT.WEBSOCKET || page.transport() == TRANSPORT.SSE;
         connections.put(page.uuid(), new Connection(part, isStream));
     }

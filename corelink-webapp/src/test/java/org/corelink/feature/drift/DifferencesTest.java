@@ -135,13 +135,12 @@ class DifferencesTest {
             Fault fault = Fault.values()[1 + seed % (Fault.values().length - 1)];
             Cluster cluster = new Cluster(seed, fault);
             List<Difference> found = of(data, cluster).differences();
-            Trait trait =
-                    switch (fault) {
-                        case IDLE_HOT -> Trait.IDLE_TEMPERATURE;
-                        case IDLE_POWER -> Trait.IDLE_POWER;
-                        case LOAD_HOT -> Trait.LOAD_TEMPERATURE;
-                        case NARROW_SLOT, NONE -> Trait.PCIE;
-                    };
+            Trait trait = switch (fault) {
+                case IDLE_HOT -> Trait.IDLE_TEMPERATURE;
+                case IDLE_POWER -> Trait.IDLE_POWER;
+                case LOAD_HOT -> Trait.LOAD_TEMPERATURE;
+                case NARROW_SLOT, NONE -> Trait.PCIE;
+            };
             assertThat(found).as("%s in cluster %d", fault, seed).anyMatch(each -> each.trait() == trait);
             others += found.size() - 1;
         }
@@ -164,12 +163,11 @@ class DifferencesTest {
     private static Differences.Course beside(int celsius) {
         return (node, gpu, metric, count) -> {
             boolean isLoaded = gpu != 1 && node.value().equals("ws9");
-            int value =
-                    switch (metric) {
-                        case UTILIZATION -> isLoaded ? 98 : 0;
-                        case TEMPERATURE -> isLoaded ? 70 : gpu == 1 ? celsius : 30;
-                        default -> isLoaded ? 300 : 20;
-                    };
+            int value = switch (metric) {
+                case UTILIZATION -> isLoaded ? 98 : 0;
+                case TEMPERATURE -> isLoaded ? 70 : gpu == 1 ? celsius : 30;
+                default -> isLoaded ? 300 : 20;
+            };
             return Collections.nCopies(count, value);
         };
     }

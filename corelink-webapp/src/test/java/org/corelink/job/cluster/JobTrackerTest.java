@@ -191,12 +191,11 @@ class JobTrackerTest {
                 int end = second + random.nextInt(10, kind == 3 ? 240 : 1_200);
                 for (; second < end; second += STEP) {
                     int now = (int) (watts * random.nextDouble(0.75, 1));
-                    List<JobGpu> newest =
-                            switch (kind) {
-                                case 0 -> run(random.nextInt(0, 5), watts / 8);
-                                case 3 -> run(100, watts / 4);
-                                default -> run(random.nextInt(60, 101), now);
-                            };
+                    List<JobGpu> newest = switch (kind) {
+                        case 0 -> run(random.nextInt(0, 5), watts / 8);
+                        case 3 -> run(100, watts / 4);
+                        default -> run(random.nextInt(60, 101), now);
+                    };
                     memory.update(newest, 4, at(second));
                     assertThat(memory.since())
                             .as("seed %d after %d s", seed, second)

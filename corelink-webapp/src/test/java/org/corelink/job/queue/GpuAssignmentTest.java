@@ -598,13 +598,12 @@ class GpuAssignmentTest {
                 : NONE;
         look(queue, gpus, reserved);
         for (int job = 0; job < 3; job++) {
-            GpuRequest blocked =
-                    switch (obstacle) {
-                        case "a reservation" -> request("ben", 4);
-                        case "a queue's job" -> request("ben", 1, gpu -> gpu.index() == 2, null);
-                        case "another program" -> request("ben", 1, gpu -> gpu.index() == 3, null);
-                        default -> request("ben", 1);
-                    };
+            GpuRequest blocked = switch (obstacle) {
+                case "a reservation" -> request("ben", 4);
+                case "a queue's job" -> request("ben", 1, gpu -> gpu.index() == 2, null);
+                case "another program" -> request("ben", 1, gpu -> gpu.index() == 3, null);
+                default -> request("ben", 1);
+            };
             queue.add(blocked, true);
             if (obstacle.equals("suspension")) {
                 queue.on(new QueueEvent.Contact(blocked.client(), Presence.SUSPENDED, ""));

@@ -50,15 +50,13 @@ final class FakeController implements ProgramRunner {
         if (isDown) {
             return new ProgramResult.TimedOut(command, "");
         }
-        String output =
-                switch (kind) {
-                    case "squeue" -> String.join("\n", jobs.keySet());
-                    case "sinfo" -> hidesPartitions ? "" : (gresUsed + "   \n").repeat(2);
-                    case "status" ->
-                        jobs.containsKey(id) ? id + " " + jobs.get(id).hashCode() + "\n" : null;
-                    case "node" -> "NodeName=" + last + " Arch=x86_64\n   GresUsed=" + gresUsed + "\n";
-                    default -> jobs.get(last);
-                };
+        String output = switch (kind) {
+            case "squeue" -> String.join("\n", jobs.keySet());
+            case "sinfo" -> hidesPartitions ? "" : (gresUsed + "   \n").repeat(2);
+            case "status" -> jobs.containsKey(id) ? id + " " + jobs.get(id).hashCode() + "\n" : null;
+            case "node" -> "NodeName=" + last + " Arch=x86_64\n   GresUsed=" + gresUsed + "\n";
+            default -> jobs.get(last);
+        };
         return output == null
                 ? new ProgramResult.Ended(command, 1, "", "slurm_load_jobs error: Invalid job id specified\n")
                 : new ProgramResult.Ended(command, 0, output, "");

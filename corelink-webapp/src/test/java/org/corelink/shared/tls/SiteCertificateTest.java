@@ -90,15 +90,14 @@ class SiteCertificateTest {
     @ParameterizedTest
     @ValueSource(strings = {"CRLF", "mark", "words", "indented", "UTF-16", "reversed"})
     void filesOfOtherEditorsAndOrdersAreRead(String variant) throws Exception {
-        String changed =
-                switch (variant) {
-                    case "CRLF" -> certificate().replace("\n", "\r\n");
-                    case "mark" -> "\uFEFF" + certificate();
-                    case "words" -> "Bag Attributes\n  friendlyName: Prüfstand\nsubject=CN = x\n" + certificate();
-                    case "indented" -> certificate().indent(4);
-                    case "reversed" -> certificate().replaceFirst("(?s)(.*?-----END CERTIFICATE-----\n)(.*)", "$2$1");
-                    default -> certificate();
-                };
+        String changed = switch (variant) {
+            case "CRLF" -> certificate().replace("\n", "\r\n");
+            case "mark" -> "\uFEFF" + certificate();
+            case "words" -> "Bag Attributes\n  friendlyName: Prüfstand\nsubject=CN = x\n" + certificate();
+            case "indented" -> certificate().indent(4);
+            case "reversed" -> certificate().replaceFirst("(?s)(.*?-----END CERTIFICATE-----\n)(.*)", "$2$1");
+            default -> certificate();
+        };
         SiteCertificate read = read(changed, key());
         if (variant.equals("UTF-16")) {
             Path file = Files.write(folder.resolve("b.pem"), changed.getBytes(StandardCharsets.UTF_16));

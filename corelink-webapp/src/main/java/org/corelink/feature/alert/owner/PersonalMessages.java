@@ -327,12 +327,11 @@ public record PersonalMessages(
     private static Personal ended(JobStatus ended, boolean isInSweep) {
         Job run = ended.job();
         JobResult result = Objects.requireNonNull(ended.result());
-        String verb =
-                switch (result.state()) {
-                    case FAILED -> "failed";
-                    case STOPPED -> "was stopped";
-                    default -> result.isKnown() ? "finished" : "ended";
-                };
+        String verb = switch (result.state()) {
+            case FAILED -> "failed";
+            case STOPPED -> "was stopped";
+            default -> result.isKnown() ? "finished" : "ended";
+        };
         String hosts = String.join(", ", run.hosts());
         Duration waited = Objects.requireNonNullElse(ended.waited(result.time()), Duration.ZERO);
         String story = run.hasStarted()

@@ -26,12 +26,10 @@ public final class CustomRule {
      * @throws IllegalArgumentException with the reason if the search is not valid
      */
     public static AlertRule of(String name, String search, Duration duration) {
-        Query query =
-                switch (Query.parse(search)) {
-                    case QueryResult.Understood(Query understood) -> understood;
-                    case QueryResult.Misunderstood(String message, int _) ->
-                        throw new IllegalArgumentException(message);
-                };
+        Query query = switch (Query.parse(search)) {
+            case QueryResult.Understood(Query understood) -> understood;
+            case QueryResult.Misunderstood(String message, int _) -> throw new IllegalArgumentException(message);
+        };
         if (query.isAll() || query.needsUser()) {
             throw new IllegalArgumentException(
                     "a rule needs a condition that doesn't depend on who is signed in, such as temp>83");

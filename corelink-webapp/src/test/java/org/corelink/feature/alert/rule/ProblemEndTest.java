@@ -103,14 +103,13 @@ class ProblemEndTest {
             Node sender = cluster.sent.isEmpty()
                     ? cluster.nodes.getFirst()
                     : cluster.sent.getFirst().by();
-            List<Node> stopped =
-                    switch (off) {
-                        case NOTHING, CHANNEL -> List.of();
-                        case NODE_STOPPED, NODE_CRASHED, NODE_FOR_LONG -> List.of(victim);
-                        case ALL -> List.copyOf(cluster.nodes);
-                        case CONSOLES -> cluster.nodes.subList(0, 2);
-                        case SENDER -> List.of(sender);
-                    };
+            List<Node> stopped = switch (off) {
+                case NOTHING, CHANNEL -> List.of();
+                case NODE_STOPPED, NODE_CRASHED, NODE_FOR_LONG -> List.of(victim);
+                case ALL -> List.copyOf(cluster.nodes);
+                case CONSOLES -> cluster.nodes.subList(0, 2);
+                case SENDER -> List.of(sender);
+            };
             cluster.channelWorks = off != Off.CHANNEL;
             stopped.stream().filter(node -> node.up).forEach(node -> node.stop(off != Off.NODE_CRASHED));
             cluster.run(off == Off.NODE_FOR_LONG ? SHORT.multipliedBy(7) : SHORT);
