@@ -8,11 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.PrimitiveIterator;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.shared.EnumWords;
 
@@ -72,12 +73,13 @@ public enum QueueOrder {
         Queue<Turn<T>> next = new PriorityQueue<>(
                 Comparator.<Turn<T>>comparingInt(turn -> turn.held).thenComparingInt(turn -> turn.lastStart));
         next.addAll(turns.values());
-        AtomicInteger starts = new AtomicInteger(served.size());
+        PrimitiveIterator.OfInt starts =
+                IntStream.range(served.size(), Integer.MAX_VALUE).iterator();
         return Stream.iterate(next.poll(), Objects::nonNull, turn -> {
                     int count = gpus.applyAsInt(turn.jobs.remove());
                     if (count > 0) {
                         turn.held += count;
-                        turn.lastStart = starts.incrementAndGet();
+                        turn.lastStart = starts.nextInt();
                     }
                     if (!turn.jobs.isEmpty()) {
                         next.add(turn);
