@@ -14,6 +14,7 @@ import org.corelink.host.release.Shell;
 import org.corelink.testing.FreePorts;
 import org.corelink.testing.NeedsRoot;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,12 @@ class TopIT {
                 .start();
         // At first there is nobody to ask.
         await(() -> Shell.run(command("--nodes")), words -> words.contains("4 nodes: 4 online"));
+    }
+
+    @AfterEach
+    void closeTheTerminal() throws Exception {
+        // Ending the whole server could also end the next test's session.
+        tmux("set-option", "-s", "exit-empty", "off", ";", "kill-session", "-t", "top");
     }
 
     @AfterAll
@@ -91,6 +98,17 @@ class TopIT {
 
         tmux("send-keys", "-t", "top", "q");
         assertThat(shows("ended with 0")).doesNotContain("sim-002");
+    }
+
+    @Test
+    void ctrlCEndsTheViewAndRestoresTheTerminal() throws Exception {
+        String start = "trap : INT; TERM=screen " + String.join(" ", command("--top")) + "; stty -a; exec cat";
+        tmux("-f", "/dev/null", "new-session", "-d", "-s", "top", "-x", "80", "-y", "24", start);
+        assertThat(shows("q quit")).contains("sim-001");
+
+        tmux("send-keys", "-t", "top", "C-c");
+        assertThat(shows("icanon")).doesNotContain("-icanon", "-isig", "sim-001");
+        assertThat(tmux("display-message", "-p", "-t", "top", "#{cursor_flag}")).startsWith("1");
     }
 
     private static String shows(String words) throws Exception {

@@ -10,6 +10,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.corelink.cluster.search.RowSelection;
 import org.corelink.feature.terminal.NodesOptions;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
@@ -31,6 +33,7 @@ import org.jline.terminal.TerminalBuilder;
 import org.jline.utils.Display;
 import org.jline.utils.InfoCmp.Capability;
 import org.jline.utils.NonBlockingReader;
+import org.jline.utils.ShutdownHooks;
 import org.jspecify.annotations.Nullable;
 
 /** The live view of {@code --top}: reads keys, and draws the screen. */
@@ -38,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 public final class Top {
     /** Time between two checks for new data and a new size of the terminal. */
     private static final long CHECK_MILLIS = 150;
+
+    private static final int RESTORE_SECONDS = 2;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
 
@@ -79,13 +84,23 @@ public final class Top {
     public static void run(ClusterSource source, NodesOptions options, String node, boolean colours)
             throws ConsoleException, InterruptedException {
         RowSelection selection = options.selection(OptionalInt.empty());
+        // On a signal, JLine runs its tasks in order, and the next one closes the terminal. The screen must be restored
+        // before that.
+        CountDownLatch restored = new CountDownLatch(1);
+        ShutdownHooks.add(() -> restored.await(RESTORE_SECONDS, TimeUnit.SECONDS));
         try (ListingPoller poller = ListingPoller.start(source, selection);
                 Terminal terminal = terminal()) {
-            new Top(terminal, poller, node, colours)
-                    .show(TopState.of(selection).with(options.chosenFormat().orElse(null)));
+            try {
+                new Top(terminal, poller, node, colours)
+                        .show(TopState.of(selection).with(options.chosenFormat().orElse(null)));
+            } finally {
+                restored.countDown();
+            }
         } catch (IOException e) {
             throw new ConsoleException(
                     ConsoleException.Cause.ERROR, "Can't use the terminal: " + FileErrors.describe(e));
+        } finally {
+            restored.countDown();
         }
     }
 
@@ -102,12 +117,18 @@ public final class Top {
 
     private void show(TopState start) throws IOException {
         Attributes before = terminal.enterRawMode();
+        // Raw mode would make ordinary keys of Ctrl-C and Ctrl-Z.
+        Attributes raw = terminal.getAttributes();
+        raw.setLocalFlag(Attributes.LocalFlag.ISIG, true);
+        terminal.setAttributes(raw);
         terminal.puts(Capability.enter_ca_mode);
         terminal.puts(Capability.keypad_xmit);
         try {
             loop(start);
         } finally {
-            terminal.puts(Capability.cursor_visible);
+            // After a resize, tmux can move lines of the alternate screen to the normal one.
+            terminal.puts(Capability.clear_screen);
+            terminal.puts(Capability.cursor_normal);
             terminal.puts(Capability.keypad_local);
             terminal.puts(Capability.exit_ca_mode);
             terminal.flush();
@@ -165,7 +186,7 @@ public final class Top {
     }
 
     private Viewport draw(TopScreen screen, Size size) {
-        terminal.puts(screen.cursor() < 0 ? Capability.cursor_invisible : Capability.cursor_visible);
+        terminal.puts(screen.cursor() < 0 ? Capability.cursor_invisible : Capability.cursor_normal);
         int cursor = screen.cursor() < 0 ? 0 : (size.rows() - 1) * size.columns() + screen.cursor();
         // A copy, because JLine changes the list.
         display.update(new ArrayList<>(screen.lines()), cursor);
