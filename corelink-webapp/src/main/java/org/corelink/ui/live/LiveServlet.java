@@ -113,7 +113,8 @@ public final class LiveServlet extends AtmosphereServlet implements LiveChannel,
         // Wall displays have none.
         framework.addInitParameter(ApplicationConfig.PROPERTY_SESSION_CREATE, "false");
         framework.addInitParameter(ApplicationConfig.DROP_ACCESS_CONTROL_ALLOW_ORIGIN_HEADER, "true");
-        framework.addInitParameter(ApplicationConfig.WEBSOCKET_REQUIRE_SAME_ORIGIN, "true");
+        // SameOriginValve checks this. The library compares with the Host header, which a reverse proxy changes.
+        framework.addInitParameter(ApplicationConfig.WEBSOCKET_REQUIRE_SAME_ORIGIN, "false");
         framework.addInitParameter(ApplicationConfig.BROADCASTER_CLASS, LiveBroadcaster.class.getName());
         framework.addInitParameter(ApplicationConfig.BROADCASTER_WAIT_TIME, NO_WAIT);
         // A beat would be timed anew with every message. The server speaks every 3 s anyway.
