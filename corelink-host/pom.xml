@@ -353,10 +353,10 @@
           <scope>test</scope>
         </dependency>
         <dependency>
-          <!-- Tests with real programs read JSON responses. The formatter needs this version anyway. -->
+          <!-- Tests with real programs read JSON responses. The formatter uses it too, so keep it at least as new as the formatter's. -->
           <groupId>com.fasterxml.jackson.core</groupId>
           <artifactId>jackson-databind</artifactId>
-          <version>2.21.1</version>
+          <version>2.23.1</version>
           <scope>test</scope>
         </dependency>
       </dependencies>
