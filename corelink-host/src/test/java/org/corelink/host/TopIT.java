@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code --nodes} and {@code --top} of the assembled image, in a terminal of tmux, beside a console with simulated nodes. */
 @NeedsRoot
@@ -102,11 +104,37 @@ class TopIT {
 
     @Test
     void ctrlCEndsTheViewAndRestoresTheTerminal() throws Exception {
+        openView();
+        tmux("send-keys", "-t", "top", "C-c");
+        assertTerminalIsRestored();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TERM", "HUP"})
+    void signalEndsTheViewAndRestoresTheTerminal(String signal) throws Exception {
+        ProcessHandle view = openView();
+        assertThat(Shell.run("kill", "-s", signal, Long.toString(view.pid()))).endsWith("\n0");
+        assertTerminalIsRestored();
+    }
+
+    @Test
+    void viewEndsWithItsTerminal() throws Exception {
+        ProcessHandle view = openView();
+        closeTheTerminal();
+        eventually(() -> assertThat(view.isAlive()).isFalse());
+    }
+
+    /** Opens the view in a shell that prints the terminal's settings afterwards. */
+    private static ProcessHandle openView() throws Exception {
         String start = "trap : INT; TERM=screen " + String.join(" ", command("--top")) + "; stty -a; exec cat";
         tmux("-f", "/dev/null", "new-session", "-d", "-s", "top", "-x", "80", "-y", "24", start);
         assertThat(shows("q quit")).contains("sim-001");
+        long shell = Long.parseLong(
+                tmux("display-message", "-p", "-t", "top", "#{pane_pid}").strip());
+        return ProcessHandle.of(shell).orElseThrow().children().findFirst().orElseThrow();
+    }
 
-        tmux("send-keys", "-t", "top", "C-c");
+    private static void assertTerminalIsRestored() throws Exception {
         assertThat(shows("icanon")).doesNotContain("-icanon", "-isig", "sim-001");
         assertThat(tmux("display-message", "-p", "-t", "top", "#{cursor_flag}")).startsWith("1");
     }

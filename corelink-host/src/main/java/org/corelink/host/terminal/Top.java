@@ -10,8 +10,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.corelink.cluster.search.RowSelection;
 import org.corelink.feature.terminal.NodesOptions;
 import org.corelink.host.terminal.ConsoleClient.ConsoleException;
@@ -86,21 +87,20 @@ public final class Top {
         RowSelection selection = options.selection(OptionalInt.empty());
         // On a signal, JLine runs its tasks in order, and the next one closes the terminal. The screen must be restored
         // before that.
-        CountDownLatch restored = new CountDownLatch(1);
-        ShutdownHooks.add(() -> restored.await(RESTORE_SECONDS, TimeUnit.SECONDS));
+        Lock screen = new ReentrantLock();
+        ShutdownHooks.add(() -> screen.tryLock(RESTORE_SECONDS, TimeUnit.SECONDS));
         try (ListingPoller poller = ListingPoller.start(source, selection);
                 Terminal terminal = terminal()) {
+            screen.lockInterruptibly();
             try {
                 new Top(terminal, poller, node, colours)
                         .show(TopState.of(selection).with(options.chosenFormat().orElse(null)));
             } finally {
-                restored.countDown();
+                screen.unlock();
             }
         } catch (IOException e) {
             throw new ConsoleException(
                     ConsoleException.Cause.ERROR, "Can't use the terminal: " + FileErrors.describe(e));
-        } finally {
-            restored.countDown();
         }
     }
 
