@@ -2,18 +2,17 @@ package org.corelink.job;
 
 import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.PrimitiveIterator;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.corelink.shared.EnumWords;
 
@@ -28,6 +27,28 @@ public enum QueueOrder {
         final Deque<T> jobs = new ArrayDeque<>();
         int held;
         int lastStart;
+    }
+
+    /** The users who wait for a turn. */
+    private static final class Rotation<T> {
+        final Queue<Turn<T>> waiting = new PriorityQueue<>(
+                Comparator.<Turn<T>>comparingInt(turn -> turn.held).thenComparingInt(turn -> turn.lastStart));
+        int starts;
+
+        Rotation(Collection<Turn<T>> turns, int starts) {
+            this.waiting.addAll(turns);
+            this.starts = starts;
+        }
+
+        void finish(Turn<T> turn, int gpus) {
+            if (gpus > 0) {
+                turn.held += gpus;
+                turn.lastStart = starts++;
+            }
+            if (!turn.jobs.isEmpty()) {
+                waiting.add(turn);
+            }
+        }
     }
 
     /** Throws an {@link IllegalArgumentException} for any other text. */
@@ -70,21 +91,10 @@ public enum QueueOrder {
         if (turns.size() == 1) {
             return jobs.stream();
         }
-        Queue<Turn<T>> next = new PriorityQueue<>(
-                Comparator.<Turn<T>>comparingInt(turn -> turn.held).thenComparingInt(turn -> turn.lastStart));
-        next.addAll(turns.values());
-        PrimitiveIterator.OfInt starts =
-                IntStream.range(served.size(), Integer.MAX_VALUE).iterator();
-        return Stream.iterate(next.poll(), Objects::nonNull, turn -> {
-                    int count = gpus.applyAsInt(turn.jobs.remove());
-                    if (count > 0) {
-                        turn.held += count;
-                        turn.lastStart = starts.nextInt();
-                    }
-                    if (!turn.jobs.isEmpty()) {
-                        next.add(turn);
-                    }
-                    return next.poll();
+        Rotation<T> rotation = new Rotation<>(turns.values(), served.size());
+        return Stream.iterate(rotation.waiting.poll(), Objects::nonNull, turn -> {
+                    rotation.finish(turn, gpus.applyAsInt(turn.jobs.remove()));
+                    return rotation.waiting.poll();
                 })
                 .map(turn -> turn.jobs.getFirst());
     }
