@@ -19,10 +19,9 @@ class FreshHostBuildIT {
     private static final Path REPOSITORY = Path.of(System.getProperty("corelink.libraries"));
 
     /** One test class is enough to see that {@code ./verify} can run them. */
-    private static final String ONE_TEST = """
-        case " $* " in *" verify "*) set -- "$@" -pl corelink-gossip -Dtest=RecencyTest -DskipITs ;; esac
-        exec /home/anna/.cache/corelink/maven-*/bin/mvn "$@"
-        """;
+    private static final String ONE_TEST = "MAVEN_ARGS='-pl corelink-gossip -Dtest=RecencyTest -DskipITs'";
+
+    private static final String MAVEN_URL = "CORELINK_MAVEN_URL=file:///maven.tar.gz";
 
     @TempDir
     private Path folder;
@@ -39,8 +38,7 @@ class FreshHostBuildIT {
             String number = Version.CURRENT.replaceFirst("\\+.*", "");
             boolean isUnreleased = node.run("grep -m 1 '^## ' CHANGELOG.md").contains("unreleased");
             String commit = isUnreleased ? "+unknown" : "";
-            assertThat(node.run("CORELINK_MAVEN_URL=file:///maven.tar.gz ./corelink --version || cat"
-                            + " corelink-host/target/build.log"))
+            assertThat(node.run(MAVEN_URL + " ./corelink --version || cat corelink-host/target/build.log"))
                     .contains("downloading Eclipse Temurin", "downloading Maven")
                     .endsWith("\nCoreLink " + number + commit + "\n0");
 
@@ -52,8 +50,10 @@ class FreshHostBuildIT {
                 console.awaitGpu(node.inside(Path.of("/root/.corelink/ca/ca.crt")), "bert", "secret");
             }
 
-            node.program(Path.of("/usr/local/bin/mvn"), ONE_TEST);
-            assertThat(node.run("ln -s /home/anna/.m2 /root && ./verify"))
+            assertThat(node.run("rm -r /home/anna/.cache/corelink/maven-* && ln -s /home/anna/.m2 /root"))
+                    .endsWith("\n0");
+            assertThat(node.run(MAVEN_URL + " " + ONE_TEST + " ./verify"))
+                    .contains("Maven is missing", "downloading Maven")
                     .containsPattern("[1-9]\\d* passed, 0 failed")
                     .endsWith("\n0");
         }
