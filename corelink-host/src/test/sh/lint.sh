@@ -56,7 +56,7 @@ check_javascript() {
     if ! cmp -s "$config/package.json" "$tool/installed"; then
         install -D -m 644 "$config/package.json" "$tool/package.json"
         npm install --loglevel error --engine-strict --include dev --no-audit --no-fund --ignore-scripts --prefix "$tool" \
-            || end "$PREREQUISITE_MISSING" "npm can't install ESLint. Put Node.js 26 or later on the PATH, and check the network."
+            || end "$PREREQUISITE_MISSING" "npm can't install ESLint. Check the network."
         cp "$config/package.json" "$tool/installed"
     fi
     # Node.js looks for the imported packages beside the configuration.

@@ -8,9 +8,10 @@ readonly HOST_PACKAGES="systemd-sysv dbus libpam-systemd openssh-server sudo cur
 # What the system tests need.
 need_test_tools() {
     local missing=() pair
+    need_node
     for pair in ip:iproute2 iptables:iptables openssl:openssl ps:procps curl:curl wget:wget useradd:passwd \
         unshare:util-linux shellcheck:shellcheck gcc:gcc setpriv:util-linux tmux:tmux chromium:chromium chromedriver:chromium-driver \
-        certutil:libnss3-tools systemd-analyze:systemd git:git npm:npm bindfs:bindfs jq:jq xz:xz-utils make:make python3:python3; do
+        certutil:libnss3-tools systemd-analyze:systemd git:git bindfs:bindfs jq:jq xz:xz-utils make:make python3:python3; do
         command -v "${pair%%:*}" >/dev/null || missing+=("${pair##*:}")
     done
     # The headers are only recommended by gcc.
@@ -21,6 +22,19 @@ need_test_tools() {
     need_promtool
     need_reverse_proxies
     need_axe
+}
+
+# For ESLint and axe-core. It isn't installed from Debian, whose version is too old.
+need_node() {
+    local version=none oldest=26
+    if command -v node >/dev/null && command -v npm >/dev/null; then
+        version=$(node --version) || version=none
+    fi
+    if [[ $version =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= oldest)); then
+        return
+    fi
+    end "$PREREQUISITE_MISSING" "These tests need Node.js $oldest or later with npm, but root's PATH has $version." \
+        "Install it from https://nodejs.org. If it's already on your own PATH, start the command with: sudo env \"PATH=\$PATH\""
 }
 
 # unpack FOLDER PACKAGE...: not installed, for it would start: on this machine's own LAN, or to set its clock.

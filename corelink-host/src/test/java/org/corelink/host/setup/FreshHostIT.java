@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 @NeedsRoot
 class FreshHostIT {
     private static final Path STUBS = Path.of("/stubs");
+    private static final Path PROGRAMS = Path.of("/usr/local/bin");
     private static final Path MAVEN_LOG = Path.of("/tmp/maven");
     private static final String JDK = FreshHost.HOME + "/.cache/corelink/" + TemurinServer.RELEASE;
 
@@ -55,8 +56,8 @@ class FreshHostIT {
     void bothCommandsInstallWhatTheyNeed() throws Exception {
         try (TemurinServer server = TemurinServer.withStub(folder);
                 FreshHost node = FreshHost.withClone(server)) {
-            node.program(Path.of("/usr/local/bin/mvn"), MAVEN);
-            node.program(STUBS.resolve("npm"), NPM);
+            node.program(PROGRAMS.resolve("mvn"), MAVEN);
+            Files.createDirectories(node.inside(STUBS));
             Files.createFile(node.inside(STUBS.resolve("all")));
 
             assertThat(node.run("./corelink --version"))
@@ -76,6 +77,17 @@ class FreshHostIT {
             assertThat(node.inside(MAVEN_LOG)).content().startsWith(JDK + ": ").contains(" verify ");
 
             node.run("printf '[core]\\nSignInIT\\n' >corelink-host/src/test/suites.txt");
+            assertThat(node.run("./verify --suite core"))
+                    .contains("need Node.js 26", "has none")
+                    .doesNotContain("installing")
+                    .endsWith("\n3");
+            node.program(PROGRAMS.resolve("npm"), NPM);
+            node.program(PROGRAMS.resolve("node"), "echo v18.20.4");
+            assertThat(node.run("./verify --suite core"))
+                    .contains("need Node.js 26", "has v18.20.4")
+                    .endsWith("\n3");
+
+            node.program(PROGRAMS.resolve("node"), "echo v26.0.0");
             assertThat(node.run("./verify --suite core"))
                     .contains("chromium-driver", "1 passed, 0 failed")
                     .endsWith("\n0");
