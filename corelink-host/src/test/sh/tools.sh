@@ -104,7 +104,7 @@ prepare() {
         firefox) need_packages firefox-esr python3 ;;
         guest) need_packages e2fsprogs openssh-client qemu-system-x86 python3-aiosmtpd && need_debian "$ROOT/target/guest.tar" bookworm "$GUEST_PACKAGES" ;;
         image-tools) need_packages podman skopeo docker-compose qemu-user-static ;;
-        maven) build -q -N dependency:copy "-Dartifact=org.apache.maven:apache-maven:$MAVEN_VERSION:tar.gz:bin" -Dmdep.stripVersion "-DoutputDirectory=$ROOT/target" ;;
+        maven) need_offline_build ;;
         patchelf | strace) need_packages "$1" ;;
         release) is_current "$ROOT/target/release" || release "$ROOT" ;;
         scanners) need_packages testssl.sh wapiti ;;
@@ -112,6 +112,12 @@ prepare() {
         vmagent) [[ -x $ROOT/$vmagent/usr/bin/vmagent ]] || unpack "$vmagent" victoria-metrics ;;
         *) need_earlier_release "$1" ;;
     esac
+}
+
+# For hosts that run ./verify without a network: Maven's archive, and the plug-ins that only the quick suite would have downloaded.
+need_offline_build() {
+    build -q -N dependency:copy "-Dartifact=org.apache.maven:apache-maven:$MAVEN_VERSION:tar.gz:bin" -Dmdep.stripVersion "-DoutputDirectory=$ROOT/target"
+    build -q dependency:resolve-plugins -DexcludeArtifactIds=maven-site-plugin
 }
 
 need_packages() {
