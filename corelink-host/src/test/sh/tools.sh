@@ -26,15 +26,12 @@ need_test_tools() {
 
 # For ESLint and axe-core. It isn't installed from Debian, whose version is too old.
 need_node() {
-    local version=none oldest=26
-    if command -v node >/dev/null && command -v npm >/dev/null; then
-        version=$(node --version) || version=none
-    fi
-    if [[ $version =~ ^v([0-9]+) ]] && ((BASH_REMATCH[1] >= oldest)); then
-        return
-    fi
-    end "$PREREQUISITE_MISSING" "These tests need Node.js $oldest or later with npm, but root's PATH has $version." \
-        "Install it from https://nodejs.org. If it's already on your own PATH, start the command with: sudo env \"PATH=\$PATH\""
+    local version oldest=26
+    local advice="Install it from https://nodejs.org. If it's already on your own PATH, start the command with: sudo env \"PATH=\$PATH\""
+    version=$(node --version 2>/dev/null) || version=none
+    printf '%s\n' "v$oldest" "$version" | sort -C -V \
+        || end "$PREREQUISITE_MISSING" "These tests need Node.js $oldest or later, but root's PATH has $version." "$advice"
+    command -v npm >/dev/null || end "$PREREQUISITE_MISSING" "These tests need npm, but root's PATH has Node.js without it." "$advice"
 }
 
 # unpack FOLDER PACKAGE...: not installed, for it would start: on this machine's own LAN, or to set its clock.

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Both commands of the README on a node without a JDK, up to the build: Maven is a stand-in. Needs root. */
 @NeedsRoot
 class FreshHostIT {
-    private static final Path STUBS = Path.of("/stubs");
+    private static final Path ONLY_STUBS = Path.of("/only-stubs");
     private static final Path PROGRAMS = Path.of("/usr/local/bin");
     private static final Path MAVEN_LOG = Path.of("/tmp/maven");
     private static final String JDK = FreshHost.HOME + "/.cache/corelink/" + TemurinServer.RELEASE;
@@ -57,8 +57,7 @@ class FreshHostIT {
         try (TemurinServer server = TemurinServer.withStub(folder);
                 FreshHost node = FreshHost.withClone(server)) {
             node.program(PROGRAMS.resolve("mvn"), MAVEN);
-            Files.createDirectories(node.inside(STUBS));
-            Files.createFile(node.inside(STUBS.resolve("all")));
+            Files.createFile(node.inside(ONLY_STUBS));
 
             assertThat(node.run("./corelink --version"))
                     .contains("installing curl", "downloading Eclipse Temurin", "building CoreLink")
@@ -81,13 +80,17 @@ class FreshHostIT {
                     .contains("need Node.js 26", "has none")
                     .doesNotContain("installing")
                     .endsWith("\n3");
-            node.program(PROGRAMS.resolve("npm"), NPM);
             node.program(PROGRAMS.resolve("node"), "echo v18.20.4");
             assertThat(node.run("./verify --suite core"))
                     .contains("need Node.js 26", "has v18.20.4")
                     .endsWith("\n3");
 
             node.program(PROGRAMS.resolve("node"), "echo v26.0.0");
+            assertThat(node.run("./verify --suite core"))
+                    .contains("need npm", "Node.js without it")
+                    .endsWith("\n3");
+
+            node.program(PROGRAMS.resolve("npm"), NPM);
             assertThat(node.run("./verify --suite core"))
                     .contains("chromium-driver", "1 passed, 0 failed")
                     .endsWith("\n0");
