@@ -6,6 +6,8 @@ import static org.corelink.host.real.RealHost.await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import org.corelink.host.release.DocumentedCommands;
 import org.junit.jupiter.api.AfterAll;
@@ -57,7 +59,9 @@ class DailyGuidesIT {
     void findReserveAndReleaseGpus() throws IOException {
         await(() -> assertThat(ws1.runAs(USER, command("gpus.md", "Find free GPUs")))
                 .contains("ws1", "H100"));
-        assertThat(ws1.runAs(USER, command("gpus.md", "Reserve GPUs"))).contains("Reserved GPUs", "18:00");
+        // In this time zone it's about noon. From 17:50, the reservation would be too short.
+        String noon = "TZ=LAB" + (LocalTime.now(ZoneOffset.UTC).getHour() - 12) + " ";
+        assertThat(ws1.runAs(USER, noon + command("gpus.md", "Reserve GPUs"))).contains("Reserved GPUs", "18:00");
         assertThat(ws1.tryAs("ben", "corelink run -n 3 --no-wait -- true").exitCode())
                 .isEqualTo(7);
         assertThat(ws1.runAs(USER, "corelink release")).contains("Released");
