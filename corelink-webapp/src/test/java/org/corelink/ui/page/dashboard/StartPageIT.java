@@ -6,6 +6,8 @@ import static org.corelink.testing.Eventually.eventually;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -268,7 +270,11 @@ class StartPageIT {
         keyboard.press(Keys.ENTER);
         String node = browser.texts("#reserve h2 span").getFirst();
         click("#reserve .chips button", "overnight until 8:00");
-        eventually(() -> assertThat(browser.texts("#reserve output").getFirst()).matches("Until .*8:00, .+"));
+        // From 7:50 to 8:00, that reservation is too short.
+        LocalTime now = LocalTime.now(ZoneId.systemDefault());
+        boolean isAlmostEight = now.isAfter(LocalTime.of(7, 49)) && now.isBefore(LocalTime.of(8, 1));
+        String reading = "Until .*8:00, .+" + (isAlmostEight ? "|.*from 10 minutes.*" : "");
+        eventually(() -> assertThat(browser.texts("#reserve output").getFirst()).matches(reading));
         browser.find("#reserve [name=until]").clear();
         browser.find("#reserve [name=until]").sendKeys("tomorrow 20:00-8:00");
         eventually(() -> assertThat(browser.texts("#reserve output").getFirst()).endsWith("8:00, 12 h"));
