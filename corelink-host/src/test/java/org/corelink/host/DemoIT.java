@@ -202,7 +202,7 @@ class DemoIT {
         assertThat(piped("ss -Hltn").lines()).allMatch(line -> line.contains("127."));
 
         Path data = Path.of(piped("pgrep -u $UID -af '[f]or-demo' | grep -oP -m 1 ' --data \\K\\S+'"));
-        assertThat(Files.getFileStore(data.resolve("job-records")).type()).isEqualTo("tmpfs");
+        assertThat(Files.getFileStore(data).type()).isEqualTo("tmpfs");
 
         findFailureAndCancel(link(welcome));
 
