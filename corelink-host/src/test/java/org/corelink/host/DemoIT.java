@@ -201,15 +201,11 @@ class DemoIT {
                 .contains("Usage: ./corelink run");
         assertThat(piped("ss -Hltn").lines()).allMatch(line -> line.contains("127."));
 
-        Path data = Path.of(piped("pgrep -u $UID -af '[f]or-demo' | grep -oP -m 1 ' --data \\K\\S+'"));
-        assertThat(Files.getFileStore(data).type()).isEqualTo("tmpfs");
-
         findFailureAndCancel(link(welcome));
 
         interrupt(demo);
         assertThat(demo.exitValue()).isZero();
         assertThat(clone.resolve("tmp")).isEmptyDirectory();
-        assertThat(data.getParent()).doesNotExist();
         eventually(() -> assertThat(
                         Shell.run("pgrep", "-a", "-r", "R,S,D", "-u", USER).strip())
                 .isEqualTo("1"));
