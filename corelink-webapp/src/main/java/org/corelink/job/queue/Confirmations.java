@@ -26,12 +26,12 @@ final class Confirmations {
     private long storedStep;
     private boolean isFailing;
 
+    /** That of the current write. The next one only begins after it, so its time does too. */
+    private Duration deadline = Duration.ZERO;
+
     /** Without {@code onFailure}, it waits as long as it takes. */
     private record Pending(
-            long step,
-            Duration deadline,
-            Runnable onStored,
-            @Nullable Runnable onFailure) {}
+            long step, Runnable onStored, @Nullable Runnable onFailure) {}
 
     void write(QueueJob job, JournalEntry entry, Runnable onStored, Moment now) {
         job.isJournaled = true;
@@ -47,11 +47,13 @@ final class Confirmations {
         } else if (isFailing && onFailure != null) {
             onFailure.run();
         } else {
-            pending.add(new Pending(lastStep, now.after(TIMEOUT), onStored, onFailure));
+            deadline = pending.isEmpty() ? now.after(TIMEOUT) : deadline;
+            pending.add(new Pending(lastStep, onStored, onFailure));
         }
     }
 
-    void onStored(long step) {
+    void onStored(long step, Moment now) {
+        deadline = now.after(TIMEOUT);
         storedStep = Math.max(storedStep, step);
         isFailing = false;
         while (!pending.isEmpty() && pending.getFirst().step <= storedStep) {
@@ -70,7 +72,7 @@ final class Confirmations {
     }
 
     void tick(Moment now) {
-        if (!pending.isEmpty() && now.hasReached(pending.getFirst().deadline)) {
+        if (!pending.isEmpty() && now.hasReached(deadline)) {
             onFailure();
         }
     }
