@@ -62,6 +62,10 @@ public enum NodeAccess {
             return Optional.empty();
         }
         Double published = node.state().value(NodeMetric.HTTPS_PORT);
+        if (published == null && node.state().host().isPartial()) {
+            // The port can still follow, and a guess may be wrong.
+            return Optional.empty();
+        }
         int port = published == null || published < 1 ? visit.port() : published.intValue();
         return Optional.of("https://" + visit.hostOf(node) + (port == DEFAULT_PORT ? "" : ":" + port) + "/");
     }

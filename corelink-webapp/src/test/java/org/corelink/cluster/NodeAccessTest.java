@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.corelink.gossip.MemberState;
 import org.corelink.gossip.NodeId;
+import org.corelink.node.HostReading;
 import org.corelink.node.NodeMetric;
 import org.corelink.node.NodeState;
 import org.junit.jupiter.api.Test;
@@ -43,6 +44,33 @@ class NodeAccessTest {
         assertThat(NodeAccess.ownPage(
                         node(MemberState.LEFT, false, published), new NodeAccess.Visit("localhost", 8_443, "ws1")))
                 .isEmpty();
+    }
+
+    @Test
+    void portIsNotGuessedWhileItCanStillArrive() {
+        HostReading host = STATE.host();
+        NodeState partial = STATE.withHost(new HostReading(
+                host.links(),
+                host.clockSource(),
+                host.system(),
+                host.gpuSource(),
+                host.ages(),
+                host.gossip(),
+                0,
+                host.usage(),
+                host.reservations(),
+                host.alerts(),
+                host.hours(),
+                host.failures(),
+                host.sections(),
+                true));
+        NodeState published = partial.with(host.system().with(Map.of(NodeMetric.HTTPS_PORT, 443.0)));
+        NodeAccess.Visit visit = new NodeAccess.Visit("localhost", 8_443, "ws1");
+
+        assertThat(NodeAccess.ownSite(node(MemberState.ONLINE, false, partial), visit))
+                .isEmpty();
+        assertThat(NodeAccess.ownSite(node(MemberState.ONLINE, false, published), visit))
+                .contains("https://10.1.0.2/");
     }
 
     @ParameterizedTest
