@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.LocalTime;
-import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -257,6 +257,10 @@ class StartPageIT {
         assertThat(keyboard.focused()).isEqualTo("Reserve 2 here");
     }
 
+    private static void setZone(String zone) {
+        browser.run("document.cookie = 'corelink-zone=" + zone + "; Path=/; Secure'");
+    }
+
     /** Others have planned the night on two of the nodes. */
     @Test
     void twoGpusForTonight() throws IOException {
@@ -269,12 +273,12 @@ class StartPageIT {
         keyboard.tabTo("Reserve 2 here");
         keyboard.press(Keys.ENTER);
         String node = browser.texts("#reserve h2 span").getFirst();
+        // In this time zone it's about noon. From 7:50 to 8:00, the reservation would be too short.
+        Object ownZone = browser.run("return Intl.DateTimeFormat().resolvedOptions().timeZone");
+        setZone("Etc/GMT%+d".formatted(LocalTime.now(ZoneOffset.UTC).getHour() - 12));
         click("#reserve .chips button", "overnight until 8:00");
-        // From 7:50 to 8:00, that reservation is too short.
-        LocalTime now = LocalTime.now(ZoneId.systemDefault());
-        boolean isAlmostEight = now.isAfter(LocalTime.of(7, 49)) && now.isBefore(LocalTime.of(8, 1));
-        String reading = "Until .*8:00, .+" + (isAlmostEight ? "|.*from 10 minutes.*" : "");
-        eventually(() -> assertThat(browser.texts("#reserve output").getFirst()).matches(reading));
+        eventually(() -> assertThat(browser.texts("#reserve output").getFirst()).matches("Until .*8:00, (19|20) h.*"));
+        setZone(String.valueOf(ownZone));
         browser.find("#reserve [name=until]").clear();
         browser.find("#reserve [name=until]").sendKeys("tomorrow 20:00-8:00");
         eventually(() -> assertThat(browser.texts("#reserve output").getFirst()).endsWith("8:00, 12 h"));
