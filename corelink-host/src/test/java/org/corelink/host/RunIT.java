@@ -79,7 +79,9 @@ class RunIT {
     /** Returns when the program runs. Other commands are also refused while it still waits for the GPUs of an earlier test. */
     private static Process takeAllGpus() throws IOException, InterruptedException {
         Process program = start(Integer.toString(GPUS), "--", "sleep", "1000");
-        eventually(() -> assertThat(program.info().command().orElse("")).endsWith("/sleep"));
+        eventually(() -> assertThat(program.info().command().orElse(""))
+                .as("%s has printed: %s", program, read("output"))
+                .endsWith("/sleep"));
         assertThat(run("1", "--no-wait", "--", "true")).endsWith("\n7");
         return program;
     }
