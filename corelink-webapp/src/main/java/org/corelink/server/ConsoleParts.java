@@ -201,7 +201,7 @@ final class ConsoleParts {
             console.run(PeerResolver.start(config.settings().gossip().peers(), started::usePeers));
         }
         encryption.start(started, states, diagnosis.lastMinutes);
-        SeenNodesWatch.start(config.data(), folder, started, this::caPorts);
+        console.add(SeenNodesWatch.class, SeenNodesWatch.start(config.data(), folder, started, this::caPorts));
         node.start(
                 started,
                 host -> encryption.service().published(features.published(host)),
@@ -274,6 +274,7 @@ final class ConsoleParts {
                 // Stored before the view changes, because the view's change triggers the push that reads both.
                 events.onMembership(news);
                 watch.onChange(members, news);
+                console.find(SeenNodesWatch.class).ifPresent(seen -> seen.onMembership(news, folder::run));
             }
 
             @Override

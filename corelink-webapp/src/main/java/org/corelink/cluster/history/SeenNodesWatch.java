@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.corelink.cluster.history.SeenNodes.SeenNode;
 import org.corelink.gossip.GossipNode;
 import org.corelink.gossip.Member;
 import org.corelink.gossip.MemberState;
+import org.corelink.gossip.MembershipEvent;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.RejectedSource;
@@ -54,12 +56,25 @@ public final class SeenNodesWatch {
      *
      * @param caPorts the ports that nodes have published for their CAs
      */
-    public static void start(Path data, FolderWatch folder, GossipNode gossip, Supplier<Map<NodeId, Integer>> caPorts) {
+    public static SeenNodesWatch start(
+            Path data, FolderWatch folder, GossipNode gossip, Supplier<Map<NodeId, Integer>> caPorts) {
         SeenNodesWatch watch = new SeenNodesWatch(
                 data,
                 () -> nodes(gossip.view().members(), gossip.rejectedSources(), caPorts.get()::get),
                 InstantSource.system());
         folder.repeat("writing the seen nodes", INTERVAL, watch::update);
+        return watch;
+    }
+
+    /** Writes the first node at once, because {@code corelink invite} chooses its address by it. Any thread; {@code thread} is the watch's. */
+    public void onMembership(List<MembershipEvent> events, Executor thread) {
+        if (!events.isEmpty()) {
+            thread.execute(() -> {
+                if (written.nodes().isEmpty()) {
+                    update();
+                }
+            });
+        }
     }
 
     /** The nodes of other hosts that send gossip to this one, sorted by address. */

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import org.corelink.cluster.history.SeenNodes.SeenNode;
 import org.corelink.gossip.Format;
+import org.corelink.gossip.MembershipEvent;
+import org.corelink.gossip.NodeId;
 import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.RejectedSource;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,22 @@ class SeenNodesTest {
         assertThat(SeenNodes.read(data).isCurrent(time.plusSeconds(60))).isTrue();
         assertThat(SeenNodes.read(data).isCurrent(time.plus(Duration.ofMinutes(5))))
                 .isFalse();
+    }
+
+    @Test
+    void onlyTheFirstNodeIsWrittenBeforeTheNextRound() throws Exception {
+        List<MembershipEvent> joined = List.of(new MembershipEvent.Joined(new NodeId("00c0ffee"), "alpha 2", ""));
+        SeenNodesWatch watch = watch(data);
+        gossip = List.of(ALPHA);
+        watch.onMembership(List.of(), Runnable::run);
+        assertThat(SeenNodes.read(data).nodes()).isEmpty();
+
+        watch.onMembership(joined, Runnable::run);
+        assertThat(SeenNodes.read(data).nodes()).containsExactly(ALPHA);
+
+        gossip = List.of(ALPHA, UNREADABLE);
+        watch.onMembership(joined, Runnable::run);
+        assertThat(SeenNodes.read(data).nodes()).containsExactly(ALPHA);
     }
 
     @Test
