@@ -22,6 +22,9 @@ public record SamplerTiming(Duration interval, Duration idleInterval, Duration r
     /** For so long, quick sources wait for others that were asked at the same time, so that their values are published together. */
     static final Duration TOGETHER = Duration.ofMillis(100);
 
+    /** How long the GPUs may take to answer after the process itself has stood still, before their last sample counts as too old. */
+    static final Duration AFTER_PAUSE = Duration.ofSeconds(5);
+
     /** Interval for readings that change slowly and may cost remote hosts time: clock and disk. */
     static final Duration SLOW_INTERVAL = Duration.ofSeconds(60);
 

@@ -53,6 +53,11 @@ final class SamplingCycle {
     /** When the GPUs were asked out of turn; null once that sample is published. */
     private @Nullable Long urgentNanos;
 
+    private long lastCycleNanos;
+
+    /** When the process continued after a pause; null once the GPUs have answered, or their time is up. */
+    private @Nullable Long resumedNanos;
+
     private @Nullable Activity activity;
     private @Nullable Timed<NodeState> published;
 
@@ -113,6 +118,7 @@ final class SamplingCycle {
         if (memory == null) {
             memory = GpuMemory.from(nowNanos);
             activity = Activity.from(nowNanos);
+            lastCycleNanos = nowNanos;
         }
         boolean watched = sources.watched().getAsBoolean();
         boolean quick = watched || Objects.requireNonNull(activity).isWithin(SamplerTiming.LIVELY, nowNanos);
@@ -123,6 +129,9 @@ final class SamplingCycle {
         isChanged = false;
         isQuick = quick;
         long due = ask(nowNanos, quick ? timing.interval() : timing.idleInterval());
+        if (awaitsGpusAfterPause(nowNanos)) {
+            return due;
+        }
         if (isStarting(nowNanos)) {
             due = Math.min(due, nowNanos + SamplerTiming.TOGETHER.toNanos());
             if (!isRequested && published != null) {
@@ -145,6 +154,22 @@ final class SamplingCycle {
         return activity.isWithin(SamplerTiming.LIVELY, nowNanos)
                 ? Math.min(due, nowNanos + timing.interval().toNanos())
                 : due;
+    }
+
+    /** While the process was stopped or frozen, nobody has asked the driver, so that silence is no fault. */
+    private boolean awaitsGpusAfterPause(long nowNanos) {
+        if (nowNanos - lastCycleNanos
+                > timing.idleInterval().plus(timing.interval()).toNanos()) {
+            resumedNanos = nowNanos;
+        }
+        lastCycleNanos = nowNanos;
+        if (resumedNanos != null) {
+            Timed<GpuSample> newest = gpus.newest();
+            boolean hasAnswered = !gpus.isBusy() || (newest != null && newest.nanos() - resumedNanos >= 0);
+            boolean isLate = nowNanos - resumedNanos >= SamplerTiming.AFTER_PAUSE.toNanos();
+            resumedNanos = hasAnswered || isLate ? null : resumedNanos;
+        }
+        return resumedNanos != null;
     }
 
     /** A little less than the refresh, because a reading can end sooner than the last, and the next cycle is a whole pause away. */

@@ -430,6 +430,34 @@ class SamplingCycleTest {
     }
 
     @Test
+    void pauseOfTheProcessIsNoFaultOfTheDriver() {
+        SamplingCycle watch = resumeAfterAMinute();
+        watch.onChange();
+        cycle(watch, seconds(62));
+        gpuExecutor.release();
+        cycle(watch, millis(62_500));
+
+        assertThat(published).isNotEmpty().extracting(NodeState::gpuProblem).containsOnlyNulls();
+    }
+
+    @Test
+    void driverThatHangsAfterAPauseIsStillReported() {
+        runFor(resumeAfterAMinute(), 61, 67);
+
+        assertThat(published.getLast().gpuProblem()).isEqualTo("no response from the GPU driver for 1 min");
+    }
+
+    private SamplingCycle resumeAfterAMinute() {
+        SamplingCycle watch = watch(gpus, gpuExecutor);
+        watch.doWork(0);
+        gpuExecutor.release();
+        watch.doWork(millis(40));
+        published.clear();
+        cycle(watch, seconds(60));
+        return watch;
+    }
+
+    @Test
     void timeMayWrapAround() {
         SamplingCycle watch = watch(gpus, Runnable::run);
         long nearTheEnd = Long.MAX_VALUE - millis(500);
