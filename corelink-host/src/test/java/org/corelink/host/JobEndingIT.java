@@ -90,6 +90,7 @@ class JobEndingIT extends SharedQueueHost {
         assertThat(node.as(
                         ANNA, "id=" + id + "; corelink kill $id; " + second + "; corelink wait $id; corelink logs $id"))
                 .endsWith("\nsaved\n0");
+        assertThat(node.field(id, "resultCause")).contains("killed");
     }
 
     @Test

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param command the process of {@code corelink run}; null for other jobs
  * @param launchers those that are still running
  * @param exit the result so far, if a launcher has exited
- * @param killed when it was killed through CoreLink
+ * @param killed when it was last killed through CoreLink
+ * @param firstKilled when that kill's first signal was sent, which tells its cause; null before 0.03.4
  * @param wrapper of a detached job, until it has reported the exit
  * @param reported the exit status according to that wrapper
  * @param stored null unless it has a job file
@@ -39,6 +40,7 @@ public record Checkpoint(
         @Nullable ProcessContainer container,
         @Nullable Exit exit,
         @Nullable Instant killed,
+        @Nullable Instant firstKilled,
         @Nullable RunningProcess wrapper,
         @Nullable Integer reported,
         @Nullable StoredRequest stored,
@@ -77,13 +79,14 @@ public record Checkpoint(
 
     /** That of a job that has just been found. */
     static Checkpoint of(String boot, Instant time) {
-        return new Checkpoint(boot, time, null, List.of(), null, null, null, null, null, null, null, null);
+        return new Checkpoint(boot, time, null, List.of(), null, null, null, null, null, null, null, null, null);
     }
 
     void write(JsonFields json) {
         json.requiredText("boot", boot)
                 .number("time", JobRecordJson.millis(time))
                 .number("killed", JobRecordJson.millis(killed))
+                .number("firstKilled", JobRecordJson.millis(firstKilled))
                 .number("reported", reported)
                 .objects(
                         "launchers",
@@ -141,6 +144,7 @@ public record Checkpoint(
                         .orElse(null),
                 state.isOver() ? new Exit(state, DetailJson.readExit(json), json.requiredNumber("uptime")) : null,
                 JobRecordJson.time(json, "killed"),
+                JobRecordJson.time(json, "firstKilled"),
                 wrapper.fields().isEmpty() ? null : process(wrapper),
                 json.number("reported").map(Long::intValue).orElse(null),
                 stored.fields().isEmpty() ? null : StoredRequest.read(stored),

@@ -318,9 +318,10 @@ public final class JobRecorder implements AutoCloseable {
         return running.isPresent();
     }
 
-    /** The supervisor of a job has signaled it at its time limit, maybe while the server was down. */
-    public synchronized void onTimeLimit(RunningProcess supervisor) {
-        book.open().stream().filter(job -> supervisor.equals(job.wrapper())).forEach(OpenJob::onTimeLimit);
+    /** The supervisor of a job has signaled it at its time limit, maybe while the server was down. It may not say at which uptime. */
+    public synchronized void onTimeLimit(RunningProcess supervisor, Optional<Duration> uptime) {
+        Optional<Instant> reached = uptime.map(clock.get()::at);
+        book.open().stream().filter(job -> supervisor.equals(job.wrapper())).forEach(job -> job.onTimeLimit(reached));
     }
 
     /** Takes over a record that an earlier release has kept about this node. */

@@ -79,6 +79,7 @@ final class OpenJob {
     private @Nullable ProcessContainer container;
     private @Nullable Exit exit;
     private @Nullable Instant killed;
+    private @Nullable Instant firstKilled;
     private @Nullable RunningProcess wrapper;
     private @Nullable Integer reported;
 
@@ -111,6 +112,7 @@ final class OpenJob {
         container = checkpoint.container();
         exit = checkpoint.exit();
         killed = checkpoint.killed();
+        firstKilled = checkpoint.firstKilled() == null ? killed : checkpoint.firstKilled();
         wrapper = checkpoint.wrapper();
         reported = checkpoint.reported();
         stored = checkpoint.stored();
@@ -238,6 +240,7 @@ final class OpenJob {
         start = start == null ? null : start.plus(change);
         lastAlive = lastAlive.plus(change);
         killed = killed == null ? null : killed.plus(change);
+        firstKilled = firstKilled == null ? null : firstKilled.plus(change);
     }
 
     /** Notes a signal from CoreLink, if the process is one of this job's. */
@@ -245,12 +248,30 @@ final class OpenJob {
         boolean isOwn = process.equals(runProcess)
                 || watches(process)
                 || workers().anyMatch(worker -> worker.process().equals(process));
-        killed = isOwn ? time : killed;
+        if (isOwn) {
+            firstKilled = isBeingKilled(time) ? firstKilled : time;
+            killed = time;
+        }
         return isOwn;
     }
 
-    void onTimeLimit() {
-        killed = deadline().orElse(killed);
+    /**
+     * The time limit is the cause, unless somebody had just killed the job.
+     *
+     * @param reached when the supervisor saw it pass, if it says so. That differs from the deadline if the clock has jumped
+     */
+    void onTimeLimit(Optional<Instant> reached) {
+        deadline().ifPresent(deadline -> {
+            Instant time = reached.orElse(deadline);
+            if (firstKilled == null || !firstKilled.isBefore(time) || !isBeingKilled(time)) {
+                firstKilled = deadline;
+            }
+            killed = deadline;
+        });
+    }
+
+    private boolean isBeingKilled(Instant time) {
+        return killed != null && time.isBefore(killed.plus(KILL_TIMEOUT));
     }
 
     private Optional<Instant> deadline() {
@@ -429,7 +450,7 @@ final class OpenJob {
                 || watches(runProcess)
                 || runProcess.equals(holder)
                 || labels.name().equals(RunRequest.SHELL)
-                || (killed != null && now.time().isBefore(killed.plus(KILL_TIMEOUT)))) {
+                || isBeingKilled(now.time())) {
             return false;
         }
         return hasCommandFailed
@@ -481,13 +502,12 @@ final class OpenJob {
             Exit code = Exit.of(OptionalInt.of(Objects.requireNonNull(reported) << Byte.SIZE), "", false, 0);
             result = JobResult.of(code, end, now.time()).because(JobResult.Cause.EXIT, code.state());
         }
-        return killed != null && end.isBefore(killed.plus(KILL_TIMEOUT))
-                ? result.because(
-                        deadline().filter(time -> !time.isAfter(killed)).isPresent()
-                                ? JobResult.Cause.TIME_LIMIT
-                                : JobResult.Cause.KILLED,
-                        JobState.STOPPED)
-                : result;
+        if (!isBeingKilled(end)) {
+            return result;
+        }
+        boolean wasLimitFirst =
+                deadline().filter(time -> !time.isAfter(firstKilled)).isPresent();
+        return result.because(wasLimitFirst ? JobResult.Cause.TIME_LIMIT : JobResult.Cause.KILLED, JobState.STOPPED);
     }
 
     JobRecord toRecord() {
@@ -521,6 +541,7 @@ final class OpenJob {
                 container,
                 exit,
                 killed,
+                firstKilled,
                 wrapper,
                 reported,
                 stored,

@@ -99,8 +99,10 @@ record RunnerService(QueueServer queue, JobRecorder recorder) {
                 && code <= Exit.SIGNAL_OFFSET + MAX_SIGNAL
                 && code != Exit.SIGNAL_OFFSET + SIGABRT;
         LogEnd log = code == 0 ? LogEnd.ofSuccess(message.text("text")) : LogEnd.of(message.text("text"), !isSignal);
-        if (message.has("limited")) {
-            recorder.onTimeLimit(client);
+        if (message.text("limited").equals("yes")) {
+            recorder.onTimeLimit(client, Optional.empty());
+        } else if (message.has("limited")) {
+            recorder.onTimeLimit(client, Optional.of(Duration.ofSeconds(message.number("limited"))));
         }
         Optional<JobRecord> job = recorder.onReport(client, code, Duration.ofSeconds(message.number("uptime")), log);
         if (job.isPresent()) {

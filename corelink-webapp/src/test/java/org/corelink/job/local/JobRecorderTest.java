@@ -11,10 +11,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.corelink.job.Exit;
+import org.corelink.job.JobChange;
 import org.corelink.job.JobLabels;
 import org.corelink.job.JobRecord;
 import org.corelink.job.JobResult;
@@ -692,6 +694,53 @@ class JobRecorderTest {
 
         assertThat(outcome()).isEqualTo("failed: exit code 3");
         assertThat(result().time()).isEqualTo(START.plusSeconds(300));
+    }
+
+    /** The limit passes at second 1200. The server learns of the limit's own signal like of any kill, unless it is down or has just sent one. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        1190 kill; 1210 report,                               KILLED
+        1190 kill; 1210 old-report,                           KILLED
+        1190 kill; 1205 crash; 1210 report,                   KILLED
+        900 kill; 1201 kill; 1205 crash; 1323 kill; 1324 report, KILLED
+        610 kill; 1201 kill; 1323 kill; 1324 exit,            KILLED
+        100 kill; 650 kill; 1201 kill; 1210 exit,             KILLED
+        1190 kill; 1195 clock-jumps; 1201 kill; 1210 exit,    KILLED
+        1201 kill; 1210 report,                               TIME_LIMIT
+        1201 kill; 1205 crash; 1210 exit,                     TIME_LIMIT
+        1201 kill; 1205 clock-jumps; 1210 exit,               TIME_LIMIT
+        1210 report,                                          TIME_LIMIT
+        1210 old-report,                                      TIME_LIMIT
+        1205 kill; 1210 report,                               TIME_LIMIT
+        500 kill; 1201 kill; 1210 exit,                       TIME_LIMIT
+        500 kill; 1210 report,                                TIME_LIMIT
+        500 clock-slips; 1201 kill; 1210 report,              TIME_LIMIT
+        500 kill; 1150 exit,                                  EXIT
+        """)
+    void firstOfAKillAndATimeLimitIsTheCause(String events, JobResult.Cause cause) {
+        RunningProcess wrapper = runDetached();
+        assertThat(node.recorder.change(1, JobChange.parse(0, "20m"))).isTrue();
+        for (String event : events.split("; ", -1)) {
+            String[] parts = event.split(" ", 2);
+            pass(Integer.parseInt(parts[0]) - second);
+            switch (parts[1]) {
+                case "kill" -> node.recorder.onKill(node.process(100));
+                case "clock-jumps" -> node.clockError = Duration.ofHours(1);
+                case "clock-slips" -> node.clockError = Duration.ofSeconds(-4);
+                case "crash" -> {
+                    assertThat(node.recorder.store()).isTrue();
+                    node.startServer();
+                }
+                case "report" -> node.recorder.onTimeLimit(wrapper, Optional.of(uptime(1_200)));
+                case "old-report" -> node.recorder.onTimeLimit(wrapper, Optional.empty());
+                default -> assertThat(parts[1]).isEqualTo("exit");
+            }
+        }
+        node.exit(100, 0);
+        node.recorder.onReport(wrapper, 0, uptime(second), LogEnd.NONE);
+        pass(1);
+
+        assertThat(result().cause()).isEqualTo(cause);
     }
 
     @Test
