@@ -85,6 +85,12 @@ final class PolledSource<T> {
         return newest;
     }
 
+    /** Whether the newest value is from a reading that began at that moment or later. */
+    boolean hasReadSince(long nanos) {
+        Timed<T> last = newest;
+        return last != null && last.nanos() - nanos >= 0;
+    }
+
     /** The newest value if it is at most so old, else {@code unknown}. */
     T live(Duration age, long nowNanos, T unknown) {
         Timed<T> last = newest;

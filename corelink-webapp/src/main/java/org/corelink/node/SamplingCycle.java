@@ -122,8 +122,7 @@ final class SamplingCycle {
         }
         boolean watched = sources.watched().getAsBoolean();
         boolean quick = watched || Objects.requireNonNull(activity).isWithin(SamplerTiming.LIVELY, nowNanos);
-        Timed<GpuSample> latest = gpus.newest();
-        boolean isUrgent = urgentNanos != null && latest != null && latest.nanos() - urgentNanos >= 0;
+        boolean isUrgent = urgentNanos != null && gpus.hasReadSince(urgentNanos);
         urgentNanos = isUrgent ? null : urgentNanos;
         boolean isRequested = askAll || isChanged || isUrgent;
         isChanged = false;
@@ -164,8 +163,7 @@ final class SamplingCycle {
         }
         lastCycleNanos = nowNanos;
         if (resumedNanos != null) {
-            Timed<GpuSample> newest = gpus.newest();
-            boolean hasAnswered = !gpus.isBusy() || (newest != null && newest.nanos() - resumedNanos >= 0);
+            boolean hasAnswered = !gpus.isBusy() || gpus.hasReadSince(resumedNanos);
             boolean isLate = nowNanos - resumedNanos >= SamplerTiming.AFTER_PAUSE.toNanos();
             resumedNanos = hasAnswered || isLate ? null : resumedNanos;
         }
