@@ -274,7 +274,7 @@ final class ConsoleParts {
                 // Stored before the view changes, because the view's change triggers the push that reads both.
                 events.onMembership(news);
                 watch.onChange(members, news);
-                console.find(SeenNodesWatch.class).ifPresent(seen -> seen.onMembership(news, folder::run));
+                console.find(SeenNodesWatch.class).ifPresent(seen -> seen.onMembership(news));
             }
 
             @Override

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.corelink.cluster.history.SeenNodes.SeenNode;
@@ -38,15 +39,18 @@ public final class SeenNodesWatch {
     private final Path data;
     private final Supplier<List<SeenNode>> gossip;
     private final InstantSource clock;
+    private final Executor thread;
     private final WriteLog writes;
+    private final AtomicBoolean isUpdatePending = new AtomicBoolean();
 
     private SeenNodes written = new SeenNodes(List.of(), Instant.EPOCH);
 
-    /** A watch that only works when {@link #update} is called. */
-    SeenNodesWatch(Path data, Supplier<List<SeenNode>> gossip, InstantSource clock) {
+    /** A watch without regular rounds. */
+    SeenNodesWatch(Path data, Supplier<List<SeenNode>> gossip, InstantSource clock, Executor thread) {
         this.data = data;
         this.gossip = gossip;
         this.clock = clock;
+        this.thread = thread;
         writes = new WriteLog(
                 data.resolve(SeenNodes.FILE), "this node won't find its CA if the CA's IP address changes");
     }
@@ -61,18 +65,18 @@ public final class SeenNodesWatch {
         SeenNodesWatch watch = new SeenNodesWatch(
                 data,
                 () -> nodes(gossip.view().members(), gossip.rejectedSources(), caPorts.get()::get),
-                InstantSource.system());
+                InstantSource.system(),
+                folder::run);
         folder.repeat("writing the seen nodes", INTERVAL, watch::update);
         return watch;
     }
 
-    /** Writes the first node at once, because {@code corelink invite} chooses its address by it. Any thread; {@code thread} is the watch's. */
-    public void onMembership(List<MembershipEvent> events, Executor thread) {
-        if (!events.isEmpty()) {
+    /** Writes a change before the next round, because {@code corelink invite} chooses its address by the file. Any thread. */
+    public void onMembership(List<MembershipEvent> events) {
+        if (!events.isEmpty() && isUpdatePending.compareAndSet(false, true)) {
             thread.execute(() -> {
-                if (written.nodes().isEmpty()) {
-                    update();
-                }
+                isUpdatePending.set(false);
+                update();
             });
         }
     }

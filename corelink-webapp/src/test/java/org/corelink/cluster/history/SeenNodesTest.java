@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.corelink.cluster.history.SeenNodes.SeenNode;
@@ -28,6 +29,7 @@ class SeenNodesTest {
     @TempDir
     private Path data;
 
+    private final List<Runnable> tasks = new ArrayList<>();
     private List<SeenNode> gossip = List.of(ALPHA, UNREADABLE);
     private Instant time = NOW;
 
@@ -51,19 +53,20 @@ class SeenNodesTest {
     }
 
     @Test
-    void onlyTheFirstNodeIsWrittenBeforeTheNextRound() throws Exception {
+    void changesOfMembershipAreWrittenTogetherBeforeTheNextRound() throws Exception {
         List<MembershipEvent> joined = List.of(new MembershipEvent.Joined(new NodeId("00c0ffee"), "alpha 2", ""));
         SeenNodesWatch watch = watch(data);
-        gossip = List.of(ALPHA);
-        watch.onMembership(List.of(), Runnable::run);
-        assertThat(SeenNodes.read(data).nodes()).isEmpty();
+        watch.onMembership(List.of());
+        assertThat(tasks).isEmpty();
 
-        watch.onMembership(joined, Runnable::run);
-        assertThat(SeenNodes.read(data).nodes()).containsExactly(ALPHA);
-
-        gossip = List.of(ALPHA, UNREADABLE);
-        watch.onMembership(joined, Runnable::run);
-        assertThat(SeenNodes.read(data).nodes()).containsExactly(ALPHA);
+        for (List<SeenNode> nodes : List.of(List.of(ALPHA), List.of(ALPHA, UNREADABLE))) {
+            gossip = nodes;
+            watch.onMembership(joined);
+            watch.onMembership(joined);
+            assertThat(tasks).hasSize(1);
+            tasks.removeFirst().run();
+            assertThat(SeenNodes.read(data).nodes()).isEqualTo(nodes);
+        }
     }
 
     @Test
@@ -118,6 +121,6 @@ class SeenNodesTest {
 
     private SeenNodesWatch watch(Path folder) {
         InstantSource clock = () -> time;
-        return new SeenNodesWatch(folder, () -> gossip, clock);
+        return new SeenNodesWatch(folder, () -> gossip, clock, tasks::add);
     }
 }
