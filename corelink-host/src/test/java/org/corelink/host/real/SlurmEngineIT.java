@@ -265,6 +265,13 @@ class SlurmEngineIT {
         assertThat(anna("corelink kill --yes name=loading")).containsPattern("Killed slurm/[0-9]+ \\(loading\\)");
         assertThat(anna("corelink kill $(corelink jobs -q parsing)"))
                 .containsPattern("Killed slurm/[0-9]+ \\(parsing\\)");
+
+        // Without a process, the node only notices the end when it next asks the controller, in 15 seconds.
+        await(() -> assertThat(host.rows("free", "node")).hasSize(4));
+        anna("salloc --no-shell --gres=gpu:1 --job-name empty");
+        await(() -> assertThat(host.rows("free", "node")).hasSize(3));
+        assertThat(anna("corelink kill $(squeue --noheader --name empty --format slurm/%i)"))
+                .startsWith("Killed slurm/");
     }
 
     @Test

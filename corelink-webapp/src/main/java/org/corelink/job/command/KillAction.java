@@ -37,6 +37,9 @@ import org.corelink.ui.terminal.LocalReply;
 public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments arguments, ClientTerminal terminal) {
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(10);
 
+    /** A node can take 20 seconds to notice that an allocation of Slurm has ended. */
+    private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(30);
+
     public LocalReply run() throws CommandException, InterruptedException {
         List<String> words = arguments.words();
         Optional<Instant> since = ClientSteps.since(arguments);
@@ -165,7 +168,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
             throw new CommandException(CommandException.FAILED, "You need a CoreLink role to see other users' jobs.");
         }
         ClientSteps steps = new ClientSteps();
-        if (!records.stream().allMatch(JobRecord::isOver) && jobs.now().isBefore(since.plus(EXIT_TIMEOUT))) {
+        if (records.stream().anyMatch(record -> isAwaited(record, since))) {
             return steps.again(since, jobs.now(), passOn(named)).reply();
         }
         for (JobId id : Objects.requireNonNull(isForgotten.get(true))) {
@@ -203,6 +206,22 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
             }
         }
         return new SnapshotJobs(jobs).report(ids, entries, steps).reply();
+    }
+
+    private boolean isAwaited(JobRecord record, Instant since) {
+        if (record.isOver()) {
+            return false;
+        }
+        Duration waited = Duration.between(since, jobs.now());
+        return waited.compareTo(EXIT_TIMEOUT) < 0 || (waited.compareTo(RECORD_TIMEOUT) < 0 && hasEndedInSlurm(record));
+    }
+
+    private boolean hasEndedInSlurm(JobRecord record) {
+        boolean hasProcesses = !record.processes().launchers().isEmpty()
+                || record.gpus().stream().anyMatch(gpu -> !gpu.pids().isEmpty());
+        return record.labels().isSlurmJob()
+                && !hasProcesses
+                && jobs.slurm().isOver(record.labels().slurmJob());
     }
 
     private static String ended(String job, JobRecord record, Instant since) {

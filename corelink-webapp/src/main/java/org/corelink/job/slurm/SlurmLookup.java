@@ -203,6 +203,12 @@ public final class SlurmLookup {
                 .toList();
     }
 
+    /** Whether Slurm lists the job as ended. */
+    public boolean isOver(String id) {
+        SlurmRow row = rows().get(id);
+        return row != null && row.status().isOver();
+    }
+
     /** Whether the job has a record that is open, or has ended since that time. */
     public boolean hasRecord(String id, Instant since) {
         JobPart part = records().get(id);
