@@ -5,6 +5,8 @@ import static org.corelink.host.real.RealHost.await;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -120,6 +122,29 @@ class ContainerOwnerIT {
         assertThat(page("admin")).contains(BUTTON);
         assertThat(kill("admin", pid)).isEqualTo(REDIRECT);
         awaitExit(pid);
+    }
+
+    @Test
+    void scriptThatGoesOnAfterOneOfItsProcessesWasKilledRunsOutOfTime() throws IOException {
+        Instant submitted = Instant.now();
+        String id = host.runAs(
+                "anna", "corelink run -d --search gpu=0 sh -c 'sleep 1000 & echo $! >worker; wait; sleep 1000'");
+        await(() -> assertThat(host.runAs("anna", "cat worker")).matches("[0-9]+"));
+        long pid = Long.parseLong(host.runAs("anna", "cat worker"));
+        host.gpus().addProcess(0, pid);
+        await(() -> assertThat(host.runAs("anna", "corelink jobs --json " + id))
+                .containsPattern("\"gpuMemoryBytes\":[1-9]"));
+        assertThat(kill("anna", pid)).isEqualTo(REDIRECT);
+        awaitExit(pid);
+        host.gpus().clear(0);
+
+        // The limit must pass after the kill.
+        long seconds = Duration.between(submitted, Instant.now()).toSeconds() + 2;
+        host.runAs("anna", "corelink edit " + id + " --time " + seconds + "s");
+
+        assertThat(host.tryAs("anna", "corelink wait " + id).output()).contains("stopped: reached its time limit");
+        assertThat(host.runAs("anna", "corelink jobs -q cause:time-limit").lines())
+                .contains(id);
     }
 
     @Test

@@ -46,7 +46,7 @@ public final class Ending implements Feature {
     public Map<String, HttpServlet> servlets() {
         Map<String, HttpServlet> servlets = new HashMap<>();
         servlets.put(KillJobServlet.PATH, new KillJobServlet(console, killer));
-        killer.recordingEnder().ifPresent(ender -> servlets.put(EndForm.PATH, new EndProcessServlet(console, ender)));
+        killer.processEnder().ifPresent(ender -> servlets.put(EndForm.PATH, new EndProcessServlet(console, ender)));
         return servlets;
     }
 }

@@ -407,8 +407,9 @@ public final class JobKiller {
     }
 
     private EndResult signal(RunningProcess process, boolean isForced) throws InterruptedException {
+        recorder.ifPresent(records -> records.onKill(process));
         try {
-            return recordingEnder().orElseThrow().end(process, isForced);
+            return ender.orElseThrow().end(process, isForced);
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
@@ -418,10 +419,10 @@ public final class JobKiller {
         }
     }
 
-    /** The record must know first, because the process can exit immediately. */
-    public Optional<ProcessEnder> recordingEnder() {
+    /** Kills single processes. The record must know first, because the process can exit immediately. */
+    public Optional<ProcessEnder> processEnder() {
         return ender.map(signals -> (process, isForced) -> {
-            recorder.ifPresent(records -> records.onKill(process));
+            recorder.ifPresent(records -> records.onProcessKill(process));
             return signals.end(process, isForced);
         });
     }

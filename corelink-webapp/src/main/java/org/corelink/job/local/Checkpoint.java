@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param command the process of {@code corelink run}; null for other jobs
  * @param launchers those that are still running
  * @param exit the result so far, if a launcher has exited
- * @param killed when it was last killed through CoreLink
- * @param firstKilled when that kill's first signal was sent, which tells its cause; null before 0.03.4
+ * @param killed when it, or one of its processes, was last killed through CoreLink
+ * @param firstKilled the first signal of a kill of the whole job, which tells its cause; null without such a kill, and before 0.03.4
  * @param wrapper of a detached job, until it has reported the exit
  * @param reported the exit status according to that wrapper
  * @param stored null unless it has a job file

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -300,12 +301,24 @@ public final class JobRecorder implements AutoCloseable {
         }
     }
 
-    /** CoreLink is about to send a signal. The process's job then counts as stopped, whatever its exit code. */
+    /** CoreLink is about to signal a process to kill its job. The job then counts as stopped, whatever its exit code. */
     public synchronized void onKill(RunningProcess process) {
+        noteSignal(process, OpenJob::onKill);
+    }
+
+    /** Like {@link #onKill}, but somebody kills only this process. If its job then reaches the time limit, that is the cause. */
+    public synchronized void onProcessKill(RunningProcess process) {
+        noteSignal(process, OpenJob::onProcessKill);
+    }
+
+    private void noteSignal(RunningProcess process, BiConsumer<OpenJob, Instant> note) {
         Instant now = clock.get().time();
-        book.ofRun(process).map(List::of).orElseGet(book::open).stream()
-                .filter(job -> job.onKill(process, now))
-                .forEach(book::save);
+        for (OpenJob job : book.ofRun(process).map(List::of).orElseGet(book::open)) {
+            if (job.owns(process)) {
+                note.accept(job, now);
+                book.save(job);
+            }
+        }
     }
 
     /** Returns whether the job is running. */

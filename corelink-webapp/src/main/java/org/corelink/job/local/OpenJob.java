@@ -112,7 +112,7 @@ final class OpenJob {
         container = checkpoint.container();
         exit = checkpoint.exit();
         killed = checkpoint.killed();
-        firstKilled = checkpoint.firstKilled() == null ? killed : checkpoint.firstKilled();
+        firstKilled = checkpoint.firstKilled();
         wrapper = checkpoint.wrapper();
         reported = checkpoint.reported();
         stored = checkpoint.stored();
@@ -243,16 +243,26 @@ final class OpenJob {
         firstKilled = firstKilled == null ? null : firstKilled.plus(change);
     }
 
-    /** Notes a signal from CoreLink, if the process is one of this job's. */
-    boolean onKill(RunningProcess process, Instant time) {
-        boolean isOwn = process.equals(runProcess)
+    boolean owns(RunningProcess process) {
+        return process.equals(runProcess)
                 || watches(process)
                 || workers().anyMatch(worker -> worker.process().equals(process));
-        if (isOwn) {
-            firstKilled = isBeingKilled(time) ? firstKilled : time;
-            killed = time;
+    }
+
+    /** Notes a signal that is meant to end the whole job. */
+    void onKill(Instant time) {
+        onProcessKill(time);
+        if (firstKilled == null) {
+            firstKilled = time;
         }
-        return isOwn;
+    }
+
+    /** Notes a signal for one process. The job's script may go on, and still run out of time. */
+    void onProcessKill(Instant time) {
+        if (!isBeingKilled(time)) {
+            firstKilled = null;
+        }
+        killed = time;
     }
 
     /**
@@ -505,8 +515,9 @@ final class OpenJob {
         if (!isBeingKilled(end)) {
             return result;
         }
+        Instant signaled = Objects.requireNonNullElse(firstKilled, killed);
         boolean wasLimitFirst =
-                deadline().filter(time -> !time.isAfter(firstKilled)).isPresent();
+                deadline().filter(time -> !time.isAfter(signaled)).isPresent();
         return result.because(wasLimitFirst ? JobResult.Cause.TIME_LIMIT : JobResult.Cause.KILLED, JobState.STOPPED);
     }
 

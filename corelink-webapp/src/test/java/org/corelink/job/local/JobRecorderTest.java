@@ -716,6 +716,17 @@ class JobRecorderTest {
         500 kill; 1210 report,                                TIME_LIMIT
         500 clock-slips; 1201 kill; 1210 report,              TIME_LIMIT
         500 kill; 1150 exit,                                  EXIT
+        1190 process; 1201 kill; 1210 exit,                   TIME_LIMIT
+        1190 process; 1195 crash; 1201 kill; 1210 exit,       TIME_LIMIT
+        1190 process; 1195 crash; 1210 report,                TIME_LIMIT
+        1190 process; 1210 old-report,                        TIME_LIMIT
+        100 kill; 1190 process; 1201 kill; 1210 exit,         TIME_LIMIT
+        1201 kill; 1205 process; 1210 exit,                   TIME_LIMIT
+        1190 process; 1195 exit,                              KILLED
+        1190 process; 1192 crash; 1195 exit,                  KILLED
+        1180 process; 1190 kill; 1201 kill; 1210 exit,        KILLED
+        1180 kill; 1190 process; 1210 report,                 KILLED
+        500 process; 1150 exit,                               EXIT
         """)
     void firstOfAKillAndATimeLimitIsTheCause(String events, JobResult.Cause cause) {
         RunningProcess wrapper = runDetached();
@@ -725,6 +736,7 @@ class JobRecorderTest {
             pass(Integer.parseInt(parts[0]) - second);
             switch (parts[1]) {
                 case "kill" -> node.recorder.onKill(node.process(100));
+                case "process" -> node.recorder.onProcessKill(node.process(100));
                 case "clock-jumps" -> node.clockError = Duration.ofHours(1);
                 case "clock-slips" -> node.clockError = Duration.ofSeconds(-4);
                 case "crash" -> {
