@@ -69,13 +69,17 @@ public record JobRecord(
             return new GpuUse(index, List.of(), WorkerActivity.UNKNOWN, null);
         }
 
+        public boolean hasProcesses() {
+            return !pids.isEmpty();
+        }
+
         public boolean wasUsed() {
-            return !pids.isEmpty() || left != null;
+            return hasProcesses() || left != null;
         }
 
         /** The same GPU without processes. */
         public GpuUse leftAt(Instant time) {
-            return pids.isEmpty() ? this : new GpuUse(index, List.of(), WorkerActivity.UNKNOWN, time);
+            return hasProcesses() ? new GpuUse(index, List.of(), WorkerActivity.UNKNOWN, time) : this;
         }
     }
 

@@ -174,7 +174,7 @@ public final class JobRecordJson {
 
     private static void write(JsonFields json, GpuUse gpu) {
         json.number("index", gpu.index()).number("left", millis(gpu.left()));
-        if (!gpu.pids().isEmpty()) {
+        if (gpu.hasProcesses()) {
             json.numbers("pids", gpu.pids().stream().map(Long::intValue).toList())
                     .text("activity", EnumWords.of(gpu.activity()));
         }

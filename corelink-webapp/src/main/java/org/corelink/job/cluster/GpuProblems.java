@@ -23,8 +23,8 @@ public final class GpuProblems {
                 .filter(status -> status.state() != JobState.UNKNOWN)
                 .flatMap(status -> status.job().parts().stream())
                 .forEach(part -> part.record().gpus().stream()
-                        .filter(gpu -> !gpu.pids().isEmpty()
-                                && !part.record().givenGpus().contains(gpu.index()))
+                        .filter(gpu ->
+                                gpu.hasProcesses() && !part.record().givenGpus().contains(gpu.index()))
                         .forEach(gpu -> strays.putIfAbsent(
                                 new Job.GpuKey(part.node(), gpu.index()), stray(part, gpu.index()))));
         Stream<FoundProblem> paused = pauses.stream()

@@ -151,8 +151,7 @@ public record JobStatus(
     /** The GPU program that crashed in a job that still runs but has nothing on its GPUs, as when its script ends with {@code tail -f}. */
     public Optional<JobFindings.Crash> idleAfterCrash() {
         return job.records()
-                .filter(record -> !record.isOver()
-                        && record.gpus().stream().allMatch(gpu -> gpu.pids().isEmpty()))
+                .filter(record -> !record.isOver() && record.gpus().stream().noneMatch(JobRecord.GpuUse::hasProcesses))
                 .flatMap(record -> Stream.ofNullable(record.findings().crash()))
                 .findFirst();
     }

@@ -247,7 +247,7 @@ final class LegacyJobs {
                             : job.result().time(),
                     noticed));
         }
-        if (launcher != null || gpus.stream().anyMatch(gpu -> !gpu.pids().isEmpty())) {
+        if (launcher != null || gpus.stream().anyMatch(GpuUse::hasProcesses)) {
             return open;
         }
         Instant end = gpus.stream()

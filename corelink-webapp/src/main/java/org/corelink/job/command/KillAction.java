@@ -218,7 +218,7 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
 
     private boolean hasEndedInSlurm(JobRecord record) {
         boolean hasProcesses = !record.processes().launchers().isEmpty()
-                || record.gpus().stream().anyMatch(gpu -> !gpu.pids().isEmpty());
+                || record.gpus().stream().anyMatch(JobRecord.GpuUse::hasProcesses);
         return record.labels().isSlurmJob()
                 && !hasProcesses
                 && jobs.slurm().isOver(record.labels().slurmJob());

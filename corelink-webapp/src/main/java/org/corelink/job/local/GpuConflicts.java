@@ -33,7 +33,7 @@ final class GpuConflicts {
                 OpenJob holder = holders.get(use.index());
                 if (holder != null
                         && !holder.equals(job)
-                        && !use.pids().isEmpty()
+                        && use.hasProcesses()
                         && isStranger(record, use.index(), holder.labels())) {
                     job.add(new JobFindings.Conflict(
                             use.index(), true, holder.labels().user()));

@@ -609,7 +609,7 @@ public final class JobRecorder implements AutoCloseable {
                 .collect(Collectors.toMap(job -> job, OpenJob::toRecord));
         Map<Integer, Long> jobsOnGpu = running.values().stream()
                 .flatMap(job -> job.gpus().stream())
-                .filter(gpu -> !gpu.pids().isEmpty())
+                .filter(JobRecord.GpuUse::hasProcesses)
                 .collect(Collectors.groupingBy(JobRecord.GpuUse::index, Collectors.counting()));
         running.forEach((job, record) -> job.measure(JobSampler.measure(
                 node, record, gpu -> jobsOnGpu.getOrDefault(gpu, 0L).intValue(), seconds)));

@@ -467,7 +467,7 @@ final class OpenJob {
                 || (reported != null && reported != 0)
                 || (readable.containsAll(gpus.keySet())
                         && gpus.values().stream().anyMatch(GpuUse::wasUsed)
-                        && gpus.values().stream().allMatch(gpu -> gpu.pids().isEmpty())
+                        && gpus.values().stream().noneMatch(GpuUse::hasProcesses)
                         && lastWork(now).plus(UNUSED_TIMEOUT).isBefore(now.time()));
     }
 
