@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.corelink.cluster.history.SeenNodes.SeenNode;
@@ -22,6 +21,7 @@ import org.corelink.gossip.MembershipEvent;
 import org.corelink.gossip.NodeId;
 import org.corelink.gossip.RejectReason;
 import org.corelink.gossip.RejectedSource;
+import org.corelink.shared.CoalescedTask;
 import org.corelink.shared.Impure;
 import org.corelink.shared.files.FolderWatch;
 import org.corelink.shared.files.WriteLog;
@@ -39,9 +39,8 @@ public final class SeenNodesWatch {
     private final Path data;
     private final Supplier<List<SeenNode>> gossip;
     private final InstantSource clock;
-    private final Executor thread;
     private final WriteLog writes;
-    private final AtomicBoolean isUpdatePending = new AtomicBoolean();
+    private final CoalescedTask earlyUpdate;
 
     private SeenNodes written = new SeenNodes(List.of(), Instant.EPOCH);
 
@@ -50,7 +49,7 @@ public final class SeenNodesWatch {
         this.data = data;
         this.gossip = gossip;
         this.clock = clock;
-        this.thread = thread;
+        earlyUpdate = new CoalescedTask(thread, this::update);
         writes = new WriteLog(
                 data.resolve(SeenNodes.FILE), "this node won't find its CA if the CA's IP address changes");
     }
@@ -73,11 +72,8 @@ public final class SeenNodesWatch {
 
     /** Writes a change before the next round, because {@code corelink invite} chooses its address by the file. Any thread. */
     public void onMembership(List<MembershipEvent> events) {
-        if (!events.isEmpty() && isUpdatePending.compareAndSet(false, true)) {
-            thread.execute(() -> {
-                isUpdatePending.set(false);
-                update();
-            });
+        if (!events.isEmpty()) {
+            earlyUpdate.request();
         }
     }
 

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.corelink.cluster.ClusterView;
 import org.corelink.job.QueueEngine;
 import org.corelink.node.slurm.SlurmCluster;
 import org.corelink.node.slurm.SlurmRow;
+import org.corelink.shared.CoalescedTask;
 import org.corelink.shared.Impure;
 import org.corelink.shared.TaskThread;
 
@@ -20,7 +20,9 @@ public final class SlurmListing implements AutoCloseable {
     private final QueueEngine engine;
     private final Connector slurm;
     private final TaskThread thread = new TaskThread("slurm-listing");
-    private final AtomicBoolean isRefreshing = new AtomicBoolean();
+    private final CoalescedTask refresh = new CoalescedTask(task -> thread.run("Listing Slurm's jobs", task), () -> {
+        var _ = since(Instant.now().minus(PAGE_INTERVAL));
+    });
     private volatile Snapshot last = Snapshot.NONE;
 
     /** Finds Slurm's commands. One thread at a time. */
@@ -72,12 +74,8 @@ public final class SlurmListing implements AutoCloseable {
 
     /** The last list, for pages that are open. If that is old, a later call gets a new one. Doesn't block. */
     Snapshot latest() {
-        if (Duration.between(last.time, Instant.now()).abs().compareTo(PAGE_INTERVAL) > 0
-                && !isRefreshing.getAndSet(true)) {
-            thread.run("Listing Slurm's jobs", () -> {
-                isRefreshing.set(false);
-                var _ = since(Instant.now().minus(PAGE_INTERVAL));
-            });
+        if (Duration.between(last.time, Instant.now()).abs().compareTo(PAGE_INTERVAL) > 0) {
+            refresh.request();
         }
         return last;
     }
