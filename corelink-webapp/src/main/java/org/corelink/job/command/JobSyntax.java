@@ -97,8 +97,9 @@ public final class JobSyntax {
             "kill",
             "Kill running jobs, and cancel queued ones",
             "Sends SIGTERM to a job's GPU processes, then to its helpers, and waits up to 10 seconds for them to exit."
-                + " Admins can also kill other users' jobs. Other nodes are reached over SSH. --json prints a line for"
-                + " each job. cancel is the same command.",
+                + " If Slurm has ended the job, it waits up to 30 seconds for the result. Admins can also kill other"
+                + " users' jobs. Other nodes are reached over SSH. --json prints a line for each job. cancel is the"
+                + " same command.",
             new Operands(
                     "ID|SEARCH",
                     true,
