@@ -2,6 +2,7 @@ package org.corelink.job.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,7 +28,9 @@ import org.corelink.job.JobResult;
 import org.corelink.job.JobSummary;
 import org.corelink.job.NodeJobs;
 import org.corelink.job.QueueEngine;
+import org.corelink.job.WorkerActivity;
 import org.corelink.job.cluster.JobTracker;
+import org.corelink.job.kill.JobKiller;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmNode;
@@ -37,10 +40,13 @@ import org.corelink.node.slurm.SlurmRow;
 import org.corelink.node.slurm.SlurmStatus;
 import org.corelink.node.usage.ExitReason;
 import org.corelink.ui.terminal.Caller;
+import org.corelink.ui.terminal.ClientSteps;
 import org.corelink.ui.terminal.ClientTerminal;
 import org.corelink.ui.terminal.CommandArguments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the commands make of Slurm's list beside the records. {@code SlurmEngineIT} has the real Slurm. */
 class SlurmIdsTest implements SlurmCluster {
@@ -182,6 +188,55 @@ class SlurmIdsTest implements SlurmCluster {
         assertThat(listed("anna", Role.VIEWER)).containsExactlyInAnyOrder("slurm/1", "slurm/2");
         assertThat(waitFor("slurm/1")).contains("slurm/1 (old) finished");
         assertThat(waitFor("slurm/2")).contains("slurm/2 (job2) failed: exit code 3");
+    }
+
+    /** The job's record is still open, this many seconds after the kill. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        CANCELLED,  none,     15, true
+        CANCELLED,  none,     31, false
+        CANCELLED,  worker,    5, true
+        CANCELLED,  worker,   15, false
+        CANCELLED,  launcher, 15, false
+        RUNNING,    none,     15, false
+        COMPLETING, none,     15, false
+        """)
+    void killWaitsLongerOnlyIfSlurmHasEndedAJobWithoutProcesses(
+            String state, String process, int seconds, boolean isWaiting) throws Exception {
+        Instant start = now.minusSeconds(60);
+        List<Long> workers = process.equals("worker") ? List.of(101L) : List.of();
+        List<Long> launchers = process.equals("launcher") ? List.of(100L) : List.of();
+        list("7", "anna", state, "");
+        records.put(new JobRecord(
+                1,
+                JobLabels.of(JobLabels.Starter.DETACHED, "anna", "train.py", "7", 1),
+                start,
+                start,
+                List.of(new JobRecord.GpuUse(0, workers, WorkerActivity.UNKNOWN, null)),
+                new JobRecord.Processes(launchers, 0, List.of(), false),
+                null,
+                JobSummary.UNKNOWN,
+                null));
+        JobLookup jobs = lookup("anna", Role.VIEWER);
+        JobKiller killer = new JobKiller(
+                Optional.empty(),
+                Optional.empty(),
+                _ -> fail("nothing is queued"),
+                jobs.tracker(),
+                jobs::view,
+                _ -> {});
+        String since =
+                ClientSteps.SINCE.name() + "=" + now.minusSeconds(seconds).toEpochMilli();
+
+        String steps = new KillAction(
+                        jobs,
+                        killer,
+                        CommandArguments.parse(JobSyntax.KILL, List.of(since, "slurm-job/7")),
+                        new ClientTerminal(OptionalInt.empty(), false, ZoneOffset.UTC.getRules()))
+                .run()
+                .output();
+
+        assertThat(steps).contains(isWaiting ? since : "slurm/7 (train.py) is still running");
     }
 
     @Test
