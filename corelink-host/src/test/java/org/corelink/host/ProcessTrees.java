@@ -15,6 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -146,12 +150,12 @@ final class ProcessTrees {
         switch (way) {
             case OWNER_KILLS -> {
                 putOnGpus(jobs);
-                killAs(ANNA, kill);
+                listStartsDuring(jobs, () -> killAs(ANNA, kill));
             }
             case OWNER_KILLS_WITHOUT_GPUS -> node.as(ANNA, kill);
             case ADMIN_KILLS -> {
                 putOnGpus(jobs);
-                killAsAdmin(kill);
+                killAsAdmin(jobs, kill);
             }
             case TIME_LIMIT -> putOnGpus(jobs);
             case TIME_LIMIT_WITHOUT_SERVER -> {
@@ -208,14 +212,27 @@ final class ProcessTrees {
         node.host.setIdle(values);
     }
 
-    private void killAsAdmin(String kill) throws Exception {
+    /** On a busy machine, the kill can wait for longer than a later program runs. A real driver lists that meanwhile. */
+    private String listStartsDuring(List<Job> jobs, Callable<String> kill) throws Exception {
+        try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
+            Future<String> result = thread.submit(kill);
+            eventually(STARTUP, () -> {
+                listStarts(jobs);
+                assertThat(result).isDone();
+            });
+            return result.get();
+        }
+    }
+
+    private void killAsAdmin(List<Job> jobs, String kill) throws Exception {
         try (var _ = AdministratorAccount.create()) {
             String name = AdministratorAccount.NAME;
             String grant = "cd " + node.host.data() + "/data/* && umask 077 && echo 'admin: user:" + name + "' >roles";
             assertThat(node.as("0", grant)).isEqualTo("\n0");
             String uid = Shell.run("id", "-u", name).lines().findFirst().orElseThrow();
             Files.createDirectories(home.resolveSibling(uid));
-            eventually(() -> assertThat(killAs(uid, kill)).doesNotContain("It isn't yours"));
+            eventually(() ->
+                    assertThat(listStartsDuring(jobs, () -> killAs(uid, kill))).doesNotContain("It isn't yours"));
         }
     }
 
