@@ -726,6 +726,8 @@ class JobRecorderTest {
         1190 process; 1192 crash; 1195 exit,                  KILLED
         1180 process; 1190 kill; 1201 kill; 1210 exit,        KILLED
         1180 kill; 1190 process; 1210 report,                 KILLED
+        100 kill; 650 process; 1201 kill; 1210 exit,          KILLED
+        100 kill; 550 process; 1201 kill; 1210 exit,          TIME_LIMIT
         500 process; 1150 exit,                               EXIT
         """)
     void firstOfAKillAndATimeLimitIsTheCause(String events, JobResult.Cause cause) {
