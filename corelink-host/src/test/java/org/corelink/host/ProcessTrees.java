@@ -146,24 +146,15 @@ final class ProcessTrees {
                     STARTUP,
                     () -> assertThat(job.starts()).as(job.tree.name).hasSizeGreaterThanOrEqualTo(job.tree.ranks()));
         }
-        String kill = "corelink kill " + jobs.stream().map(Job::id).collect(Collectors.joining(" "));
-        switch (way) {
-            case OWNER_KILLS -> {
-                putOnGpus(jobs);
-                listStartsDuring(jobs, () -> killAs(ANNA, kill));
-            }
-            case OWNER_KILLS_WITHOUT_GPUS -> node.as(ANNA, kill);
-            case ADMIN_KILLS -> {
-                putOnGpus(jobs);
-                killAsAdmin(jobs, kill);
-            }
-            case TIME_LIMIT -> putOnGpus(jobs);
-            case TIME_LIMIT_WITHOUT_SERVER -> {
-                putOnGpus(jobs);
-                node.host.killConsole();
-            }
+        if (way != Way.OWNER_KILLS_WITHOUT_GPUS) {
+            putOnGpus(jobs);
         }
-        Set<Job> over = awaitExits(jobs, way, way.isLimit() ? limit.plus(timeout) : timeout);
+        Duration patience = way.isLimit() ? limit.plus(timeout) : timeout;
+        Callable<Set<Job>> ending = () -> {
+            beginEnding(jobs, way);
+            return awaitExits(jobs, patience);
+        };
+        Set<Job> over = way.hasDriver() ? listStartsDuring(jobs, ending, STARTUP.plus(patience)) : ending.call();
         node.host.setIdle(List.of());
         if (way == Way.TIME_LIMIT_WITHOUT_SERVER) {
             node.host.startConsole();
@@ -212,11 +203,11 @@ final class ProcessTrees {
         node.host.setIdle(values);
     }
 
-    /** On a busy machine, the kill can wait for longer than a later program runs. A real driver lists that meanwhile. */
-    private String listStartsDuring(List<Job> jobs, Callable<String> kill) throws Exception {
+    /** A real driver also lists new processes while the kill waits, which can take longer than they run. */
+    private Set<Job> listStartsDuring(List<Job> jobs, Callable<Set<Job>> ending, Duration patience) throws Exception {
         try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-            Future<String> result = thread.submit(kill);
-            eventually(STARTUP, () -> {
+            Future<Set<Job>> result = thread.submit(ending);
+            eventually(patience, () -> {
                 listStarts(jobs);
                 assertThat(result).isDone();
             });
@@ -224,15 +215,25 @@ final class ProcessTrees {
         }
     }
 
-    private void killAsAdmin(List<Job> jobs, String kill) throws Exception {
+    private void beginEnding(List<Job> jobs, Way way) throws Exception {
+        String kill = "corelink kill " + jobs.stream().map(Job::id).collect(Collectors.joining(" "));
+        switch (way) {
+            case OWNER_KILLS -> killAs(ANNA, kill);
+            case OWNER_KILLS_WITHOUT_GPUS -> node.as(ANNA, kill);
+            case ADMIN_KILLS -> killAsAdmin(kill);
+            case TIME_LIMIT -> {}
+            case TIME_LIMIT_WITHOUT_SERVER -> node.host.killConsole();
+        }
+    }
+
+    private void killAsAdmin(String kill) throws Exception {
         try (var _ = AdministratorAccount.create()) {
             String name = AdministratorAccount.NAME;
             String grant = "cd " + node.host.data() + "/data/* && umask 077 && echo 'admin: user:" + name + "' >roles";
             assertThat(node.as("0", grant)).isEqualTo("\n0");
             String uid = Shell.run("id", "-u", name).lines().findFirst().orElseThrow();
             Files.createDirectories(home.resolveSibling(uid));
-            eventually(() ->
-                    assertThat(listStartsDuring(jobs, () -> killAs(uid, kill))).doesNotContain("It isn't yours"));
+            eventually(() -> assertThat(killAs(uid, kill)).doesNotContain("It isn't yours"));
         }
     }
 
@@ -248,14 +249,11 @@ final class ProcessTrees {
         return output;
     }
 
-    private Set<Job> awaitExits(List<Job> jobs, Way way, Duration timeout) {
+    private Set<Job> awaitExits(List<Job> jobs, Duration timeout) {
         try {
-            eventually(timeout, () -> {
-                if (way.hasDriver()) {
-                    listStarts(jobs);
-                }
-                assertThat(jobs.stream().allMatch(Job::isOver)).isTrue();
-            });
+            eventually(
+                    timeout,
+                    () -> assertThat(jobs.stream().allMatch(Job::isOver)).isTrue());
             // A second look could find the programs with which the last supervisor reads its log.
             return Set.copyOf(jobs);
         } catch (AssertionError e) {
