@@ -34,6 +34,17 @@ class JobEndingIT extends SharedQueueHost {
         print "saved\\n";
         """;
 
+    /** A second SIGTERM interrupts its save. It removes the file "pid" when that begins. */
+    private static final String ONCE = """
+        $SIG{TERM} = sub { $stop = 1 };
+        open PID, ">pid" and print PID "$$\\n" and close PID;
+        sleep 1 until $stop;
+        $SIG{TERM} = "DEFAULT";
+        unlink "pid";
+        sleep 18;
+        print "saved\\n";
+        """;
+
     @Override
     int gpus() {
         return 2;
@@ -76,14 +87,7 @@ class JobEndingIT extends SharedQueueHost {
     @ParameterizedTest
     @ValueSource(strings = {"corelink kill $id", "corelink wait $id"})
     void secondKillOrTimeLimitLetsATrainingFinishItsSave(String second) throws Exception {
-        Files.writeString(folder.resolve(ANNA + "/once.pl"), """
-            $SIG{TERM} = sub { $stop = 1 };
-            open PID, ">pid" and print PID "$$\\n" and close PID;
-            sleep 1 until $stop;
-            $SIG{TERM} = "DEFAULT";
-            sleep 18;
-            print "saved\\n";
-            """);
+        Files.writeString(folder.resolve(ANNA + "/once.pl"), ONCE);
         String id = node.submit(ANNA, (second.contains("wait") ? "--time 15s " : "") + "perl once.pl");
         awaitPid();
 
@@ -231,6 +235,27 @@ class JobEndingIT extends SharedQueueHost {
                 .isEqualTo("stopped time-limit"));
         assertThat(node.as("0", "corelink jobs failed")).contains("corelink jobs cause:time-limit");
         assertThat(node.as("0", "corelink jobs -q cause:time-limit").lines()).contains(id);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"KILL", "TERM", "STOP"})
+    void timeLimitSendsNoSecondSignalIfTheServerFailsDuringTheSave(String signal) throws Exception {
+        Files.writeString(folder.resolve(ANNA + "/once.pl"), ONCE);
+        String id = node.submit(ANNA, "--time 10s perl once.pl");
+        long pid = awaitPid();
+        eventually(() -> assertThat(folder.resolve(ANNA + "/pid")).doesNotExist());
+
+        try {
+            assertThat(node.as("0", "kill -s " + signal + " " + node.host.serverPid()))
+                    .isEqualTo("\n0");
+            eventually(() -> assertThat(RunningProcess.find(pid)).isEmpty());
+        } finally {
+            node.host.killConsole();
+            node.host.startConsole();
+        }
+
+        eventually(() -> assertThat(node.field(id, "resultCause")).isEqualTo("time-limit"));
+        assertThat(node.as(ANNA, "corelink logs " + id)).endsWith("\nsaved\n0");
     }
 
     @Test
