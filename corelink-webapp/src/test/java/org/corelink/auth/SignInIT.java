@@ -1,6 +1,7 @@
 package org.corelink.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.corelink.auth.SignInDelay.REFUSAL;
 import static org.corelink.testing.Eventually.eventually;
 
 import java.io.IOException;
@@ -45,9 +46,6 @@ import tools.jackson.databind.json.JsonMapper;
 @NeedsRoot
 @NeedsBrowser
 class SignInIT {
-    /** The least that a refusal takes. */
-    private static final Duration REFUSAL = Duration.ofSeconds(2);
-
     private static final AtomicInteger ADDRESSES = new AtomicInteger();
 
     @TempDir
@@ -119,38 +117,13 @@ class SignInIT {
             for (Future<HttpResponse<String>> guess : guesses) {
                 assertThat(guess.get().statusCode()).isEqualTo(200);
             }
-            requireNextGuessWaits(guesser, guessed.name().toUpperCase(Locale.ROOT), begun);
+            SignInDelay.requireNextGuessWaits(guesser, guessed.name().toUpperCase(Locale.ROOT), begun);
             admit("viewer", guessed);
             home.signIn(guessed.name(), guessed.password());
             assertThat(isIn(home)).isTrue();
         }
         eventually(() ->
                 assertThat(server.log()).contains("corelink-audit sign-in-failed address=127.9.", "sign-in-throttled"));
-    }
-
-    /**
-     * After five failures. A guess is turned away, unless this node was so busy that it came after its delay, which is twice as
-     * long for each further failure: what was let in must have taken that delay and the time of two refusals.
-     *
-     * @param begun before the last failure
-     */
-    private static void requireNextGuessWaits(ConsoleClient guesser, String name, long begun) throws Exception {
-        long before = begun;
-        for (int delay = 1; delay <= 32; delay *= 2) {
-            long sent = System.nanoTime();
-            HttpResponse<String> answer = guesser.signIn(name, "guess");
-            if (answer.statusCode() == 429) {
-                assertThat(answer.headers().firstValueAsLong("retry-after").orElse(0))
-                        .isBetween(1L, (long) delay);
-                assertThat(answer.body()).contains("Too many sign-in attempts");
-                return;
-            }
-            assertThat(Duration.ofNanos(System.nanoTime() - before))
-                    .as("a guess that was let in has waited %s s", delay)
-                    .isGreaterThanOrEqualTo(REFUSAL.multipliedBy(2).plusSeconds(delay));
-            before = sent;
-        }
-        throw new AssertionError("no guess was turned away");
     }
 
     /** An earlier answer would tell its reason. {@code RefusalTimeTest} has the times of a busy node. */

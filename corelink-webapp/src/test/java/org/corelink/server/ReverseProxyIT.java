@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.corelink.auth.SignInDelay;
 import org.corelink.shared.tls.SiteCertificate.PemFiles;
 import org.corelink.testing.NeedsBrowser;
 import org.junit.jupiter.api.AfterAll;
@@ -128,11 +129,13 @@ class ReverseProxyIT {
             URI address = URI.create("https://localhost:" + proxy.port() + "/corelink/");
             try (ConsoleClient guessing = ConsoleClient.from("127.0.0.2", address);
                     ConsoleClient other = ConsoleClient.from("127.0.0.3", address)) {
+                long begun = 0;
                 for (int i = 0; i < 5; i++) {
+                    begun = System.nanoTime();
                     assertThat(guessing.signIn("nobody-" + i, "wrong").statusCode())
                             .isEqualTo(200);
                 }
-                assertThat(guessing.signIn("nobody", "wrong").statusCode()).isEqualTo(429);
+                SignInDelay.requireNextGuessWaits(guessing, "nobody", begun);
                 HttpResponse<String> welcome = other.signIn(account.name(), account.password());
                 assertThat(welcome.uri().getPath()).isEqualTo("/corelink/");
                 assertThat(welcome.body()).doesNotContain("id=\"password\"");
