@@ -245,6 +245,29 @@ class JobEndingIT extends SharedQueueHost {
         long pid = awaitPid();
         eventually(() -> assertThat(folder.resolve(ANNA + "/pid")).doesNotExist());
 
+        signalServerAndAwaitExit(signal, pid);
+
+        eventually(() -> assertThat(node.field(id, "resultCause")).isEqualTo("time-limit"));
+        assertThat(node.as(ANNA, "corelink logs " + id)).endsWith("\nsaved\n0");
+    }
+
+    @Test
+    void timeLimitSendsNoSignalAfterAKillIfTheServerFailsDuringTheSave() throws Exception {
+        Files.writeString(folder.resolve(ANNA + "/once.pl"), ONCE);
+        String id = node.submit(ANNA, "--time 12s perl once.pl");
+        long pid = awaitPid();
+        node.as(ANNA, "setsid -f corelink kill " + id + " >/dev/null 2>&1");
+        // Only the limit's kill has --json. It waits for the result once the server has responded.
+        eventually(() -> assertThat(node.as(ANNA, "pgrep -u $UID -f 'waiting-since=[0-9]+ --json'"))
+                .endsWith("\n0"));
+
+        signalServerAndAwaitExit("KILL", pid);
+
+        eventually(() -> assertThat(node.field(id, "resultCause")).isEqualTo("killed"));
+        assertThat(node.as(ANNA, "corelink logs " + id)).endsWith("\nsaved\n0");
+    }
+
+    private void signalServerAndAwaitExit(String signal, long pid) throws Exception {
         try {
             assertThat(node.as("0", "kill -s " + signal + " " + node.host.serverPid()))
                     .isEqualTo("\n0");
@@ -253,9 +276,6 @@ class JobEndingIT extends SharedQueueHost {
             node.host.killConsole();
             node.host.startConsole();
         }
-
-        eventually(() -> assertThat(node.field(id, "resultCause")).isEqualTo("time-limit"));
-        assertThat(node.as(ANNA, "corelink logs " + id)).endsWith("\nsaved\n0");
     }
 
     @Test
