@@ -102,6 +102,24 @@ abstract class PlatformChecks {
         }
     }
 
+    /** OpenSSH 8 only gets this signal if it loses a race, so a wrapper sends it every time. */
+    @Test
+    void commandsSurviveTheSigpipeOfAnExpiringSharedConnection() throws IOException {
+        ws2.write("/opt/expiring/ssh", """
+            #!/bin/sh
+            [ "$1" = -G ] || kill -s PIPE $$
+            exec /usr/bin/ssh "$@"
+            """);
+        ws2.run("chmod 755 /opt/expiring /opt/expiring/ssh");
+        String path = "PATH=/opt/expiring:$PATH ";
+        assertThat(ws2.tryAs("anna", path + "ssh -V").exitCode()).isEqualTo(141);
+
+        assertThat(ws2.runAs("anna", path + "corelink run --node ws1 -- hostname"))
+                .endsWith("ws1");
+        String id = ws2.runAs("anna", path + "corelink run --node ws1 -d -- sleep 600");
+        assertThat(ws2.runAs("anna", path + "corelink kill " + id)).containsPattern("Killed|Cancelled");
+    }
+
     private static void useJobCommands(RealHost host, String node) throws IOException {
         String run = "corelink run --node " + node;
         assertThat(host.runAs(
