@@ -43,9 +43,14 @@ class SlurmAccountingIT {
             assertThat(host.runAs("anna", "SBATCH_ACCOUNT=vision corelink run -- printenv SLURM_JOB_ACCOUNT"))
                     .isEqualTo("vision");
             String plain = "slurm/" + host.runAs("anna", "sbatch --parsable -J 'cpu only' --wrap 'exit 4'");
-            slurm.sbatch("anna", "--gres=gpu:4 --wrap 'sleep 600'");
+            String idle = slurm.sbatch("anna", "--gres=gpu:4 --wrap 'sleep 600'");
+            await(() ->
+                    assertThat(host.runAs("anna", "corelink jobs allocated")).contains("job " + idle));
             String cancelled = host.runAs("anna", "corelink run -d --name unwanted -- true");
-            host.runAs("anna", "corelink kill --yes mine");
+            String advice =
+                    host.runAs("anna", "corelink kill --yes mine").replaceFirst("(?s).*To kill them: ([^\n]+).*", "$1");
+            assertThat(advice).isEqualTo("corelink kill slurm/" + idle);
+            assertThat(host.runAs("anna", advice)).startsWith("Killed slurm/" + idle);
             await(
                     Duration.ofMinutes(4),
                     () -> assertThat(host.run("squeue --noheader --states=all")).isEmpty());

@@ -545,6 +545,11 @@ public record JobLookup(
 
     /** The jobs of a period, with those that have ended in it. */
     public JobList list(JobPeriod period) {
+        if (slurm.isPresent()) {
+            // A job can get its record while Slurm responds. Its row is then left out, so the tracker must be newer.
+            slurm.load();
+            tracker.refresh(view, new Moment(Instant.now(), System.nanoTime()));
+        }
         return completed(JobList.of(tracker, period, view, now).with(slurm, view));
     }
 

@@ -21,6 +21,8 @@ import org.corelink.job.list.JobEntry;
 import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobListJson;
 import org.corelink.job.list.JobPeriod;
+import org.corelink.node.LegacyText;
+import org.corelink.node.slurm.SlurmRow;
 import org.corelink.shared.Impure;
 import org.corelink.shared.JsonFields;
 import org.corelink.shared.text.ShellWord;
@@ -67,13 +69,15 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
     private LocalReply search(List<String> words) throws CommandException, InterruptedException {
         JobSearch search = new JobSearch(jobs, words, JobPeriod.HOUR);
         JobList all = search.all();
-        JobList matches = jobs.unfinished(jobs.search(all, words, Mode.STRICT));
-        JobList found = matches.filter(entry -> !JobLookup.ids(entry).isEmpty()
-                && (jobs.caller().isAdmin() || entry.isOf(jobs.caller().person())));
+        JobList searched = jobs.search(all, words, Mode.STRICT);
+        JobList matches = jobs.unfinished(searched);
+        JobList found = matches.filter(entry -> !JobLookup.ids(entry).isEmpty() && mayKill(entry));
         int count = found.entries().size();
-        List<String> notes =
-                search.describeRest(matches, Mode.STRICT, entry -> entry.group() != JobEntry.State.FINISHED).stream()
-                        .toList();
+        List<String> notes = Stream.of(
+                        search.describeRest(matches, Mode.STRICT, entry -> entry.group() != JobEntry.State.FINISHED),
+                        describeAllocations(searched))
+                .flatMap(Optional::stream)
+                .toList();
         if (count == 0) {
             throw new CommandException(
                             CommandException.FAILED,
@@ -94,6 +98,30 @@ public record KillAction(JobLookup jobs, JobKiller killer, CommandArguments argu
         }
         JobSyntax.confirm("Kill", "", found, () -> jobs.arguments(all), arguments, terminal, steps);
         return steps.next(passOn(ids)).reply();
+    }
+
+    private boolean mayKill(JobEntry entry) {
+        return jobs.caller().isAdmin() || entry.isOf(jobs.caller().person());
+    }
+
+    /** A search spares them, because one can be the shell that this command runs in. But it can also be a training that is still loading. */
+    private Optional<String> describeAllocations(JobList matches) {
+        String ids = matches.entries().stream()
+                .filter(entry -> entry.state() == JobEntry.State.ALLOCATED && entry.status() == null && mayKill(entry))
+                .map(entry -> LegacyText.slurmJobId(entry.name()))
+                .filter(id -> SlurmRow.ID.matcher(id).matches() && !jobs.slurm().isOver(id))
+                .distinct()
+                .filter(id -> jobs.slurm()
+                        .find(id)
+                        .map(JobPart::record)
+                        .filter(record -> !record.wasGivenBack())
+                        .isPresent())
+                .map(JobPart::slurmId)
+                .collect(Collectors.joining(" "));
+        return ids.isEmpty()
+                ? Optional.empty()
+                : Optional.of("This search leaves out Slurm's allocations that have no process on their GPUs."
+                        + " To kill them: corelink kill " + ids);
     }
 
     private LocalReply kill(List<JobId> ids) throws CommandException, InterruptedException {

@@ -126,6 +126,12 @@ public final class SlurmLookup {
         return new SlurmLookup(listing, tracker, view, new Reader(null, false, null), listing::latest);
     }
 
+    /** Reads Slurm's list and then the records, instead of when they're first needed. */
+    public void load() {
+        var _ = rows();
+        var _ = records();
+    }
+
     /** Reads the records again when they're next needed. Slurm's list stays. */
     public SlurmLookup withNewRecords() {
         records = null;

@@ -34,6 +34,8 @@ import org.corelink.job.kill.JobKiller;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmNode;
+import org.corelink.node.reservation.Reservation;
+import org.corelink.node.reservation.ReservationReading;
 import org.corelink.node.slurm.Closure;
 import org.corelink.node.slurm.SlurmCluster;
 import org.corelink.node.slurm.SlurmRow;
@@ -47,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the commands make of Slurm's list beside the records. {@code SlurmEngineIT} has the real Slurm. */
 class SlurmIdsTest implements SlurmCluster {
@@ -58,6 +61,7 @@ class SlurmIdsTest implements SlurmCluster {
     private boolean isPrivate;
     private boolean isDown;
     private int requests;
+    private Runnable duringRequest = () -> {};
 
     private static NodeView node(String name) {
         NodeView node = Views.self(Views.node(name, 0));
@@ -69,6 +73,7 @@ class SlurmIdsTest implements SlurmCluster {
     @Override
     public List<SlurmRow> jobs() throws IOException {
         requests++;
+        duringRequest.run();
         if (isDown) {
             throw new IOException("squeue timed out");
         }
@@ -91,6 +96,10 @@ class SlurmIdsTest implements SlurmCluster {
     }
 
     private void list(String id, String user, String state, String comment) {
+        list(id, user, state, comment, "job" + id);
+    }
+
+    private void list(String id, String user, String state, String comment, String name) {
         boolean isPending = state.equals("PENDING");
         Instant time = now.minusSeconds(60);
         rows.add(new SlurmRow(
@@ -102,12 +111,7 @@ class SlurmIdsTest implements SlurmCluster {
                 comment,
                 "",
                 new SlurmStatus(
-                        state,
-                        "job" + id,
-                        time,
-                        isPending ? null : time,
-                        isPending ? null : time,
-                        new ExitReason.Code(3)),
+                        state, name, time, isPending ? null : time, isPending ? null : time, new ExitReason.Code(3)),
                 null));
     }
 
@@ -190,6 +194,69 @@ class SlurmIdsTest implements SlurmCluster {
         assertThat(waitFor("slurm/2")).contains("slurm/2 (job2) failed: exit code 3");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"PENDING", "RUNNING"})
+    void aJobThatGetsItsRecordWhileSlurmRespondsIsListedOnce(String state) {
+        list("7", "anna", state, "corelink-job:");
+        duringRequest = () -> recordOpenJob(JobLabels.Starter.DETACHED, List.of(), List.of(100L));
+
+        assertThat(listed("anna", Role.VIEWER)).containsExactly("slurm/7");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        anna, RUNNING,   wrap,          running, false
+        anna, RUNNING,   wrap,          mine,    true
+        ben,  RUNNING,   wrap,          ws1,     false
+        anna, RUNNING,   wrap,          ws1,     true
+        anna, CANCELLED, wrap,          mine,    false
+        anna, RUNNING,   corelink-hold, mine,    false
+        """)
+    void killNamesTheCallersUnusedAllocationsThatMatch(
+            String caller, String state, String name, String search, boolean isNamed) {
+        list("7", "anna", state, "", name);
+        recordOpenJob(JobLabels.Starter.SLURM, List.of(), List.of());
+        List<Reservation> held = List.of(Reservation.ofSlurm(List.of(0), "anna", null, "7"));
+        self = Views.saying(self, self.state().with(new ReservationReading(held, null, List.of())));
+
+        assertThatThrownBy(() -> kill(caller, "--yes", search))
+                .hasMessageStartingWith("No queued or running job matches")
+                .satisfies(e -> assertThat(String.valueOf(e.getMessage()).endsWith("corelink kill slurm/7"))
+                        .isEqualTo(isNamed));
+    }
+
+    private void recordOpenJob(JobLabels.Starter starter, List<Long> workers, List<Long> launchers) {
+        Instant start = now.minusSeconds(60);
+        records.put(new JobRecord(
+                1,
+                JobLabels.of(starter, "anna", "train.py", "7", 1),
+                start,
+                start,
+                List.of(new JobRecord.GpuUse(0, workers, WorkerActivity.UNKNOWN, null)),
+                new JobRecord.Processes(launchers, 0, List.of(), false),
+                null,
+                JobSummary.UNKNOWN,
+                null));
+    }
+
+    private String kill(String user, String... words) throws Exception {
+        JobLookup jobs = lookup(user, Role.VIEWER);
+        JobKiller killer = new JobKiller(
+                Optional.empty(),
+                Optional.empty(),
+                _ -> fail("nothing is queued"),
+                jobs.tracker(),
+                jobs::view,
+                _ -> {});
+        return new KillAction(
+                        jobs,
+                        killer,
+                        CommandArguments.parse(JobSyntax.KILL, List.of(words)),
+                        new ClientTerminal(OptionalInt.empty(), false, ZoneOffset.UTC.getRules()))
+                .run()
+                .output();
+    }
+
     /** The job's record is still open, this many seconds after the kill. */
     @ParameterizedTest
     @CsvSource(textBlock = """
@@ -203,38 +270,14 @@ class SlurmIdsTest implements SlurmCluster {
         """)
     void killWaitsLongerOnlyIfSlurmHasEndedAJobWithoutProcesses(
             String state, String process, int seconds, boolean isWaiting) throws Exception {
-        Instant start = now.minusSeconds(60);
         List<Long> workers = process.equals("worker") ? List.of(101L) : List.of();
         List<Long> launchers = process.equals("launcher") ? List.of(100L) : List.of();
         list("7", "anna", state, "");
-        records.put(new JobRecord(
-                1,
-                JobLabels.of(JobLabels.Starter.DETACHED, "anna", "train.py", "7", 1),
-                start,
-                start,
-                List.of(new JobRecord.GpuUse(0, workers, WorkerActivity.UNKNOWN, null)),
-                new JobRecord.Processes(launchers, 0, List.of(), false),
-                null,
-                JobSummary.UNKNOWN,
-                null));
-        JobLookup jobs = lookup("anna", Role.VIEWER);
-        JobKiller killer = new JobKiller(
-                Optional.empty(),
-                Optional.empty(),
-                _ -> fail("nothing is queued"),
-                jobs.tracker(),
-                jobs::view,
-                _ -> {});
+        recordOpenJob(JobLabels.Starter.DETACHED, workers, launchers);
         String since =
                 ClientSteps.SINCE.name() + "=" + now.minusSeconds(seconds).toEpochMilli();
 
-        String steps = new KillAction(
-                        jobs,
-                        killer,
-                        CommandArguments.parse(JobSyntax.KILL, List.of(since, "slurm-job/7")),
-                        new ClientTerminal(OptionalInt.empty(), false, ZoneOffset.UTC.getRules()))
-                .run()
-                .output();
+        String steps = kill("anna", since, "slurm-job/7");
 
         assertThat(steps).contains(isWaiting ? since : "slurm/7 (train.py) is still running");
     }
