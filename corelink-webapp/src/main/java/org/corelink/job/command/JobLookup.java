@@ -511,6 +511,8 @@ public record JobLookup(
 
     /** The recent list, with these jobs however old they are. */
     public JobList listWith(Collection<JobId> ids) {
+        // An ID can come from a record that arrived after the command began.
+        tracker.refresh(view, new Moment(Instant.now(), System.nanoTime()));
         Set<JobId> wanted = Set.copyOf(ids);
         List<JobStatus> jobs = tracker.all(JobPeriod.ALL.length(), part -> wanted.contains(JobId.of(part)));
         boolean hasOld = jobs.stream()
@@ -545,11 +547,6 @@ public record JobLookup(
 
     /** The jobs of a period, with those that have ended in it. */
     public JobList list(JobPeriod period) {
-        if (slurm.isPresent()) {
-            // A job can get its record while Slurm responds. Its row is then left out, so the tracker must be newer.
-            slurm.load();
-            tracker.refresh(view, new Moment(Instant.now(), System.nanoTime()));
-        }
         return completed(JobList.of(tracker, period, view, now).with(slurm, view));
     }
 

@@ -1,6 +1,5 @@
 package org.corelink.job.command;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,7 +12,7 @@ import org.corelink.job.JobResult;
 import org.corelink.job.cluster.JobBatches;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.Replicas;
-import org.corelink.job.slurm.SlurmLookup;
+import org.corelink.job.list.JobPeriod;
 import org.corelink.node.linux.RunningProcess;
 import org.corelink.shared.Impure;
 
@@ -30,11 +29,10 @@ public record SweepResults(ReportedResults reported, Supplier<Map<Long, RunningP
         Set<String> users = jobs.records(active).values().stream()
                 .map(job -> job.labels().user())
                 .collect(Collectors.toSet());
-        List<JobPart> parts = new ArrayList<>(jobs.tracker()
-                .records(
+        List<JobPart> parts = jobs.slurm()
+                .recordsAndRows(
                         jobs.now().minus(Replicas.KEPT),
-                        part -> users.contains(part.record().labels().user())));
-        jobs.slurm().unrecorded().forEach(job -> parts.addAll(job.status().job().parts()));
+                        part -> users.contains(part.record().labels().user()));
         return JobBatches.find(parts, part -> part.record().labels().user()).stream()
                 .filter(sweep -> sweep.stream().map(JobId::of).anyMatch(active::contains))
                 .flatMap(List::stream)
@@ -74,9 +72,8 @@ public record SweepResults(ReportedResults reported, Supplier<Map<Long, RunningP
     void onCompleted(ReportedResults.Wait wait, JobLookup jobs) {
         String user = wait.user();
         List<JobId> ids = reported.takeHeld(wait);
-        if (Stream.concat(
-                        jobs.tracker().all().stream(),
-                        jobs.slurm().unrecorded().stream().map(SlurmLookup.Unrecorded::status))
+        if (jobs.list(JobPeriod.HOUR).entries().stream()
+                .flatMap(entry -> Stream.ofNullable(entry.status()))
                 .noneMatch(status -> !status.state().isOver()
                         && status.job().wasQueued()
                         && status.job().user().equals(user))) {

@@ -4,7 +4,6 @@ import jakarta.servlet.http.HttpServlet;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -168,17 +167,12 @@ public final class Reserving implements Feature {
     /** A rerun, which searches all records, can be of a job that never started in Slurm. Its command has just asked for Slurm's list. */
     private List<JobPart> findJobs(Instant since, Predicate<JobPart> filter, SlurmListing listing) {
         JobTracker tracker = console.get(JobTracker.class);
-        List<JobPart> parts = new ArrayList<>(tracker.records(since, filter));
-        if (listing.isEngine() && since.equals(Instant.MIN)) {
-            SlurmLookup.Reader root = new SlurmLookup.Reader(null, true, null);
-            SlurmLookup.since(Instant.now().minus(Duration.ofMinutes(1)), listing, tracker, console.view(), root)
-                    .unrecorded()
-                    .stream()
-                    .flatMap(job -> job.status().job().parts().stream())
-                    .filter(filter)
-                    .forEach(parts::add);
+        if (!listing.isEngine() || !since.equals(Instant.MIN)) {
+            return tracker.records(since, filter);
         }
-        return parts;
+        SlurmLookup.Reader root = new SlurmLookup.Reader(null, true, null);
+        return SlurmLookup.since(Instant.now().minus(Duration.ofMinutes(1)), listing, tracker, console.view(), root)
+                .recordsAndRows(since, filter);
     }
 
     private boolean isDemo() {

@@ -16,6 +16,7 @@ import org.corelink.cluster.search.JobQuery;
 import org.corelink.cluster.search.JobWords;
 import org.corelink.gossip.NodeId;
 import org.corelink.job.JobLabels;
+import org.corelink.job.JobRecord;
 import org.corelink.job.cluster.Job;
 import org.corelink.job.cluster.JobPart;
 import org.corelink.job.cluster.JobStatus;
@@ -83,8 +84,12 @@ public record JobList(
 
     /** The same list with the jobs that only Slurm knows. */
     public JobList with(SlurmLookup slurm, ClusterView view) {
+        if (!slurm.isPresent() && !slurm.hasHistory()) {
+            return this;
+        }
+        // With records older than this list's, a job that has just started would be listed twice.
         JobList list = with(
-                slurm.unrecorded().stream()
+                slurm.withNewRecords().unrecorded(lateRecords(view)).stream()
                         .filter(job -> job.status().end() == null
                                 || !job.status().end().isBefore(time.minus(period.length())))
                         .toList(),
@@ -100,6 +105,26 @@ public record JobList(
                         period,
                         hints)
                 : list;
+    }
+
+    /** Matches the records of Slurm's jobs that this list only lacks because they arrived after it was made. */
+    private Predicate<JobPart> lateRecords(ClusterView view) {
+        Map<String, List<JobPart>> listed = entries.stream()
+                .flatMap(entry -> Stream.ofNullable(entry.status()))
+                .flatMap(status -> status.job().parts().stream())
+                .filter(part -> part.record().labels().isSlurmJob())
+                .collect(Collectors.groupingBy(part -> part.record().labels().slurmJob()));
+        return part -> {
+            JobRecord record = part.record();
+            // A requeued job's earlier runs are over. The records of its other nodes aren't.
+            boolean isListed = listed.getOrDefault(record.labels().slurmJob(), List.of()).stream()
+                    .anyMatch(other ->
+                            other.id().equals(part.id()) || !other.record().isOver());
+            return !isListed
+                    && !record.isUnusedAllocation()
+                    && (record.result() == null || record.result().noticed().isAfter(time.minus(JobTracker.RECENT)))
+                    && view.node(part.node()).filter(NodeView::isAlive).isPresent();
+        };
     }
 
     public JobList with(List<SlurmLookup.Unrecorded> jobs, ClusterView view) {

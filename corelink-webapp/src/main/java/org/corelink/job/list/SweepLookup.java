@@ -36,9 +36,11 @@ public final class SweepLookup {
 
     public SweepIndex index() {
         if (index == null) {
-            index = new SweepIndex(Stream.concat(
-                    tracker.records(Instant.MIN, part -> part.record().labels().stored() != null).stream(),
-                    slurm.unrecorded().stream().flatMap(job -> job.status().job().parts().stream())));
+            index = new SweepIndex(
+                    slurm
+                            .recordsAndRows(
+                                    Instant.MIN, part -> part.record().labels().stored() != null)
+                            .stream());
         }
         return index;
     }

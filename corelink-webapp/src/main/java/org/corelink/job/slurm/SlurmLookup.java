@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,7 +93,7 @@ public final class SlurmLookup {
         }
     }
 
-    /** A job that has no record. {@code position} is 0 unless it's waiting. */
+    /** A job that has no record in a list. {@code position} is 0 unless it's waiting. */
     public record Unrecorded(JobStatus status, int position, String reason) {}
 
     private SlurmLookup(
@@ -124,12 +125,6 @@ public final class SlurmLookup {
     /** For the live updates of all pages. It never blocks. */
     public static SlurmLookup live(SlurmListing listing, JobTracker tracker, ClusterView view) {
         return new SlurmLookup(listing, tracker, view, new Reader(null, false, null), listing::latest);
-    }
-
-    /** Reads Slurm's list and then the records, instead of when they're first needed. */
-    public void load() {
-        var _ = rows();
-        var _ = records();
     }
 
     /** Reads the records again when they're next needed. Slurm's list stays. */
@@ -288,26 +283,38 @@ public final class SlurmLookup {
 
     /** The rows that a list of jobs gets besides its records. Without {@code queue = slurm}, those are only CoreLink's own jobs. */
     public List<Unrecorded> unrecorded() {
+        return unrecorded(_ -> false);
+    }
+
+    /** The same with the jobs whose record came too late for that list, for example while Slurm responded. */
+    public List<Unrecorded> unrecorded(Predicate<JobPart> isLate) {
         Stream<SlurmRow> forgotten = Stream.concat(
                         history.rows().keySet().stream(), history.submitted().keySet().stream())
                 .filter(id -> !rows().containsKey(id))
                 .flatMap(id -> remembered(id).stream());
-        return unrecorded(Stream.concat(rows().values().stream(), forgotten)
+        List<String> ids = Stream.concat(rows().values().stream(), forgotten)
                 .filter(row -> !wasRefused(row) && !row.isHolder())
                 .filter(row -> isOwn(row)
                         || row.comment().equals(FOREGROUND)
                         || (isEngine()
                                 && row.gpus() > 0
-                                && (row.status().isWaiting() || !records().containsKey(row.id()))))
+                                && (row.status().isWaiting()
+                                        || Stream.ofNullable(records().get(row.id()))
+                                                .allMatch(isLate))))
                 .map(SlurmRow::id)
-                .toList());
+                .toList();
+        return unrecorded(ids, isLate);
     }
 
     /** The same for jobs that were named. */
     public List<Unrecorded> unrecorded(List<String> ids) {
+        return unrecorded(ids, _ -> false);
+    }
+
+    private List<Unrecorded> unrecorded(List<String> ids, Predicate<JobPart> isLate) {
         List<JobPart> parts = ids.stream()
                 .flatMap(id -> find(id).stream())
-                .filter(JobPart::isOnlyInSlurm)
+                .filter(part -> part.isOnlyInSlurm() || isLate.test(part))
                 .toList();
         Map<String, Integer> positions = new HashMap<>();
         if (!parts.isEmpty()) {
@@ -318,6 +325,16 @@ public final class SlurmLookup {
         }
         Map<String, String> held = parts.isEmpty() ? Map.of() : describeHeldGpus();
         return parts.stream().map(part -> describe(part, positions, held)).toList();
+    }
+
+    /** {@link JobTracker#records} with the matching rows. Slurm is asked first, so a job that starts meanwhile isn't missed. */
+    public List<JobPart> recordsAndRows(Instant since, Predicate<JobPart> filter) {
+        List<JobPart> parts = unrecorded().stream()
+                .flatMap(job -> job.status().job().parts().stream())
+                .filter(filter)
+                .toList();
+        return Stream.concat(tracker.records(since, filter).stream(), parts.stream())
+                .toList();
     }
 
     /** Why GPUs are kept from each user's waiting jobs. */

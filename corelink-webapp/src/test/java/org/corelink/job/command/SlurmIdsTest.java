@@ -31,6 +31,8 @@ import org.corelink.job.QueueEngine;
 import org.corelink.job.WorkerActivity;
 import org.corelink.job.cluster.JobTracker;
 import org.corelink.job.kill.JobKiller;
+import org.corelink.job.list.JobEntry;
+import org.corelink.job.list.JobList;
 import org.corelink.job.list.JobPeriod;
 import org.corelink.job.slurm.SlurmListing;
 import org.corelink.job.slurm.SlurmNode;
@@ -201,6 +203,83 @@ class SlurmIdsTest implements SlurmCluster {
         duringRequest = () -> recordOpenJob(JobLabels.Starter.DETACHED, List.of(), List.of(100L));
 
         assertThat(listed("anna", Role.VIEWER)).containsExactly("slurm/7");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+        corelink-job:, DETACHED, RUNNING,   false
+        corelink-job:, DETACHED, COMPLETED, false
+        corelink-job:, DETACHED, RUNNING,   true
+        '',            SLURM,    RUNNING,   false
+        """)
+    void aPageListsAJobWhoseRecordIsNewerThanItsList(
+            String comment, JobLabels.Starter starter, String state, boolean isRequeued) {
+        list("7", "anna", state, comment);
+        if (isRequeued) {
+            record(5, "7", Duration.ofMinutes(5));
+        }
+        JobLookup jobs = lookup("anna", Role.VIEWER);
+        JobList early = JobList.of(jobs.tracker(), JobPeriod.HOUR, jobs.view(), now);
+        boolean isOver = state.equals("COMPLETED");
+        if (isOver) {
+            record(1, "7", Duration.ZERO);
+        } else {
+            recordOpenJob(starter, List.of(101L), List.of(100L));
+        }
+
+        assertThat(early.with(jobs.slurm(), jobs.view()).entries())
+                .filteredOn(entry -> !early.entries().contains(entry))
+                .extracting(JobEntry::state)
+                .containsExactly(isOver ? JobEntry.State.FINISHED : JobEntry.State.RUNNING);
+    }
+
+    @Test
+    void aJobIsListedOnceIfItsRecordArrivesAfterAnEarlierLookup() {
+        list("7", "anna", "PENDING", "corelink-run");
+        JobLookup jobs = lookup("anna", Role.VIEWER);
+        assertThat(jobs.slurm().find("7"))
+                .hasValueSatisfying(part -> assertThat(part.isOnlyInSlurm()).isTrue());
+        recordOpenJob(JobLabels.Starter.RUN, List.of(), List.of(100L));
+        jobs.tracker().refresh(jobs.view(), new Moment(now, 0));
+
+        assertThat(jobs.list(JobPeriod.HOUR).entries())
+                .extracting(JobEntry::state)
+                .containsExactly(JobEntry.State.RUNNING);
+    }
+
+    @Test
+    void aNamedJobIsFoundIfItGetsItsRecordWhileSlurmResponds() throws Exception {
+        list("7", "anna", "RUNNING", "corelink-job:");
+        duringRequest = () -> recordOpenJob(JobLabels.Starter.DETACHED, List.of(), List.of(100L));
+        JobLookup jobs = lookup("anna", Role.VIEWER);
+
+        List<JobId> ids = jobs.locate(jobs.resolve(List.of("7")));
+
+        assertThat(ids).singleElement().matches(jobs::isHere);
+        assertThat(JobLookup.byId(jobs.listWith(ids))).containsOnlyKeys(ids);
+    }
+
+    @Test
+    void aSearchOfAllRecordsHasTheJobThatStartsWhileSlurmResponds() {
+        list("7", "anna", "PENDING", "corelink-job:");
+        duringRequest = () -> recordOpenJob(JobLabels.Starter.DETACHED, List.of(), List.of(100L));
+
+        assertThat(lookup("anna", Role.VIEWER).slurm().recordsAndRows(Instant.MIN, _ -> true))
+                .extracting(part -> part.record().labels().slurmJob())
+                .containsExactly("7");
+    }
+
+    @Test
+    void aRecordThatAListLeavesOutOnPurposeIsNotAdded() {
+        list("7", "anna", "RUNNING", "");
+        recordOpenJob(JobLabels.Starter.SLURM, List.of(), List.of());
+        Instant old = now.minus(Duration.ofHours(2));
+        SlurmStatus ended = new SlurmStatus("COMPLETED", "old", old, old, old, new ExitReason.Code(0));
+        rows.add(new SlurmRow("8", "anna", 1, "ws1", "", "corelink-job:", "", ended, null));
+        record(5, "8", Duration.ofHours(2));
+
+        assertThat(lookup("anna", Role.VIEWER).sweeps().list(_ -> false, now).entries())
+                .isEmpty();
     }
 
     @ParameterizedTest
