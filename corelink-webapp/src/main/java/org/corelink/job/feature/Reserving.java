@@ -120,6 +120,7 @@ public final class Reserving implements Feature {
                 isDemo()
                         ? new AllocationWatch(List.of(), this::gpus, publish)
                         : AllocationWatch.start(slurm, this::gpus, publish));
+        recorder.ifPresent(own -> own.useSlurm(slurm::unconfirmed));
         SlurmListing listing = console.run(new SlurmListing(engine, SlurmJobs.ofHost()::cluster));
         console.add(SlurmListing.class, listing);
 

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param stored null unless it has a job file
  * @param holder the process that keeps its GPUs from {@code corelink run}
  * @param grant null unless the queue of 0.03.2 or later has started it
+ * @param mayBeOver whether it's a Slurm job without processes, about which the controller can't be asked; false before 0.03.4
  */
 public record Checkpoint(
         String boot,
@@ -45,7 +46,8 @@ public record Checkpoint(
         @Nullable Integer reported,
         @Nullable StoredRequest stored,
         @Nullable RunningProcess holder,
-        @Nullable Grant grant) {
+        @Nullable Grant grant,
+        boolean mayBeOver) {
     /**
      * What the queue has given a job, beyond the GPUs in its record.
      *
@@ -79,7 +81,7 @@ public record Checkpoint(
 
     /** That of a job that has just been found. */
     static Checkpoint of(String boot, Instant time) {
-        return new Checkpoint(boot, time, null, List.of(), null, null, null, null, null, null, null, null, null);
+        return new Checkpoint(boot, time, null, List.of(), null, null, null, null, null, null, null, null, null, false);
     }
 
     void write(JsonFields json) {
@@ -88,6 +90,7 @@ public record Checkpoint(
                 .number("killed", JobRecordJson.millis(killed))
                 .number("firstKilled", JobRecordJson.millis(firstKilled))
                 .number("reported", reported)
+                .flag("mayBeOver", mayBeOver ? Boolean.TRUE : null)
                 .objects(
                         "launchers",
                         launchers,
@@ -149,7 +152,8 @@ public record Checkpoint(
                 json.number("reported").map(Long::intValue).orElse(null),
                 stored.fields().isEmpty() ? null : StoredRequest.read(stored),
                 holder.fields().isEmpty() ? null : process(holder),
-                Grant.read(json.object("grant")));
+                Grant.read(json.object("grant")),
+                json.flag("mayBeOver"));
     }
 
     static RunningProcess process(JsonObject json) {

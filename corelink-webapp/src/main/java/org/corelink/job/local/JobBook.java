@@ -125,6 +125,8 @@ final class JobBook {
             end(entry.job()
                     .ended(JobResult.unknown(checkpoint.killed(), now.time())
                             .because(JobResult.Cause.CANCELLED, JobState.STOPPED)));
+        } else if (checkpoint.mayBeOver()) {
+            end(entry.job().ended(JobResult.unknown(lastAlive(entry), now.time())));
         } else if (loaded.server() == ServerState.RUNNING) {
             interrupted.add(entry);
         } else {

@@ -38,6 +38,7 @@ import org.corelink.node.owner.Pods;
 import org.corelink.node.owner.ProcessContainer;
 import org.corelink.node.owner.UserName;
 import org.corelink.node.reservation.Reservation;
+import org.corelink.node.slurm.SlurmJobs;
 import org.corelink.node.slurm.SlurmRow;
 import org.corelink.shared.Impure;
 import org.corelink.shared.text.ShellWord;
@@ -74,6 +75,7 @@ public final class JobRecorder implements AutoCloseable {
     private final Map<String, Instant> outlived = new HashMap<>();
 
     private Supplier<Map<String, RunningProcess>> leases = Map::of;
+    private Supplier<Set<String>> unconfirmed = Set::of;
     private LongConsumer onEnd = _ -> {};
     /** Null before the first update, and once this is closed. */
     private @Nullable NodeState sample;
@@ -147,6 +149,11 @@ public final class JobRecorder implements AutoCloseable {
     public synchronized void useQueue(Supplier<Map<String, RunningProcess>> holders, LongConsumer onEnd) {
         leases = holders;
         this.onEnd = onEnd;
+    }
+
+    /** Connects {@link SlurmJobs#unconfirmed}, so that a reboot isn't blamed for the end of a job that may have ended before. */
+    public synchronized void useSlurm(Supplier<Set<String>> jobs) {
+        unconfirmed = jobs;
     }
 
     /** The unfinished jobs of the last server's queue, by number. Only the first call has them. */
@@ -404,6 +411,10 @@ public final class JobRecorder implements AutoCloseable {
                 .collect(Collectors.toSet());
         for (OpenJob job : book.open()) {
             boolean isHeld = isHeld(job, holders, slurm);
+            if (job.setMayBeOver(
+                    !job.isRunning() && unconfirmed.get().contains(job.labels().slurmJob()))) {
+                book.save(job);
+            }
             job.update(readable, isHeld, now);
             job.findLeftover(host::name, readable, now);
             boolean isOutlived = !awaitsReport(job) && job.isOutlived(readable, now);

@@ -82,6 +82,7 @@ final class OpenJob {
     private @Nullable Instant firstKilled;
     private @Nullable RunningProcess wrapper;
     private @Nullable Integer reported;
+    private boolean mayBeOver;
 
     /** Whether its command has left other processes running. */
     private boolean hasSuccessor;
@@ -118,6 +119,7 @@ final class OpenJob {
         stored = checkpoint.stored();
         holder = checkpoint.holder();
         grant = checkpoint.grant();
+        mayBeOver = checkpoint.mayBeOver();
         findings = job.findings();
         hasUnknownGpus = start != null && gpus.isEmpty();
     }
@@ -227,6 +229,13 @@ final class OpenJob {
             submitted = status.submitted();
             start = status.start();
         }
+    }
+
+    /** See {@link Checkpoint#mayBeOver}. Returns whether that has changed. */
+    boolean setMayBeOver(boolean value) {
+        boolean hasChanged = mayBeOver != value;
+        mayBeOver = value;
+        return hasChanged;
     }
 
     void attach(LocalJob launcher) {
@@ -343,7 +352,7 @@ final class OpenJob {
                 lastAlive = now.atSecond(result.uptimeSeconds());
             }
         }
-        lastAlive = isRunning() || (isHeld && exit == null) ? now.time() : lastAlive;
+        lastAlive = isRunning() || (isHeld && exit == null && !mayBeOver) ? now.time() : lastAlive;
         workers().flatMap(worker -> worker.gpus().stream()).forEach(this::onUse);
         gpus.replaceAll((index, before) -> isRunning() && !readable.contains(index) ? before : use(before));
     }
@@ -557,6 +566,7 @@ final class OpenJob {
                 reported,
                 stored,
                 holder,
-                grant);
+                grant,
+                mayBeOver);
     }
 }

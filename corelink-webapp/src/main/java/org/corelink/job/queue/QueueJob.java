@@ -248,7 +248,8 @@ final class QueueJob {
                         null,
                         stored,
                         null,
-                        null));
+                        null,
+                        false));
     }
 
     JournalEntry started(String boot, Lease lease, @Nullable RunningProcess supervisor, String note, Instant time) {
@@ -272,7 +273,8 @@ final class QueueJob {
                                 lease.parts(),
                                 request.since(),
                                 lease.last(),
-                                lease.reservation().end())));
+                                lease.reservation().end()),
+                        false));
     }
 
     JobRecord ended(JobResult result, String note) {

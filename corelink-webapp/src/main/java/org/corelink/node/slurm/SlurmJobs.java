@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,6 +55,7 @@ public final class SlurmJobs implements AllocationSource {
     private volatile Optional<String> nodeName = Optional.empty();
     private volatile Closure closure = Closure.NONE;
     private volatile List<Reservation> holders = List.of();
+    private volatile Set<String> unconfirmed = Set.of();
     private volatile boolean isDaemonExpected;
 
     /**
@@ -117,7 +119,19 @@ public final class SlurmJobs implements AllocationSource {
                 ? Optional.empty()
                 : controller.node().or(() -> nodeName).or(() -> Optional.of(""));
         closure = findClosure(slurmd != null);
+        unconfirmed = controller.failure().isPresent() ? findWithoutProcesses(local) : Set.of();
         return identify(new Findings(slurm, gpus), local, isCutOff);
+    }
+
+    private Set<String> findWithoutProcesses(Map<String, LocalJob> local) throws IOException {
+        Set<String> names = new HashSet<>();
+        for (Map.Entry<String, SlurmJob> job : controller.jobs().entrySet()) {
+            LocalJob running = local.get(job.getKey());
+            if (running == null || processes.hasExited(running)) {
+                names.add(job.getValue().name());
+            }
+        }
+        return Set.copyOf(names);
     }
 
     /** Without slurmd and the controller, only the jobs that still have processes count. */
@@ -151,6 +165,7 @@ public final class SlurmJobs implements AllocationSource {
         nodeName = Optional.empty();
         closure = Closure.NONE;
         holders = List.of();
+        unconfirmed = Set.of();
         return Allocations.NO_SCHEDULER;
     }
 
@@ -172,6 +187,11 @@ public final class SlurmJobs implements AllocationSource {
     /** The allocations of the last read that don't count as jobs. See {@link SlurmRow#HOLDER}. Any thread. */
     public List<Reservation> holders() {
         return holders;
+    }
+
+    /** The jobs of the last read that have no process here, and only keep their GPUs because the controller can't be asked. Any thread. */
+    public Set<String> unconfirmed() {
+        return unconfirmed;
     }
 
     /** Slurm's name of this node at the last read, or the empty string if that is unknown; empty unless Slurm manages its GPUs. Any thread. */

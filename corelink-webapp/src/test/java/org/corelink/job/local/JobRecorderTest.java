@@ -551,6 +551,57 @@ class JobRecorderTest {
     }
 
     @ParameterizedTest
+    @CsvSource(textBlock = """
+        a power cut,             finished: unknown
+        a shutdown,              finished: unknown
+        the controller is back,  failed: the node lost power or was reset
+        a worker is running,     failed: the node lost power or was reset
+        only another job is out, failed: the node lost power or was reset
+        """)
+    void rebootIsNotBlamedForASlurmJobThatMayHaveEndedBefore(String situation, String expected) {
+        allocate(START);
+        node.unconfirmed.add(situation.equals("only another job is out") ? "13" : "12");
+        pass(2);
+        switch (situation) {
+            case "a shutdown" -> {
+                node.isShuttingDown = true;
+                node.stopServer();
+            }
+            case "the controller is back" -> node.unconfirmed.clear();
+            case "a worker is running" -> {
+                node.evidence = Launcher.Evidence.SLURM_BATCH;
+                node.start(1, 101);
+            }
+            default -> {}
+        }
+        if (!node.isShuttingDown) {
+            pass(2);
+        }
+        node.allocations.clear();
+        second += 600;
+        node.boot(second, node.isShuttingDown ? PreviousBoot.End.SHUTDOWN : PreviousBoot.End.POWER);
+        pass(3);
+
+        assertThat(outcome()).isEqualTo(expected);
+    }
+
+    @Test
+    void slurmJobThatEndedWhileTheControllerWasSilentGetsItsResultLater() {
+        allocate(START);
+        Instant end = node.now();
+        node.unconfirmed.add("12");
+        pass(300);
+        assertThat(job().isOver()).isFalse();
+        node.unconfirmed.clear();
+        node.allocations.clear();
+        node.slurm.put("12", new SlurmStatus("FAILED", "train", START, START, end, new ExitReason.Code(3)));
+        pass(3);
+
+        assertThat(outcome()).isEqualTo("failed: exit code 3");
+        assertThat(result().time()).isEqualTo(end);
+    }
+
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void slurmJobThatIsRequeuedAfterAPowerCutGetsASecondRecord(boolean wasStillListed) {
         cutPowerDuringSlurmJob();

@@ -73,6 +73,7 @@ final class TestNode implements JobHost {
     final Map<String, RunningProcess> leases = new HashMap<>();
     final List<Reservation> allocations = new ArrayList<>();
     final Map<String, SlurmStatus> slurm = new HashMap<>();
+    final Set<String> unconfirmed = new HashSet<>();
     private final String name;
     private final BiConsumer<NodeId, Payload> network;
     private final Map<Integer, GpuProcess> processes = new HashMap<>();
@@ -134,6 +135,7 @@ final class TestNode implements JobHost {
     void startServer() {
         recorder =
                 new JobRecorder(new JournalDirectory(data), this, () -> new Tick(now(), Duration.ofSeconds(uptime())));
+        recorder.useSlurm(() -> unconfirmed);
         recorder.useQueue(() -> leases, number -> {
             finished.add(number);
             queue.on(new QueueEvent.Finished(number), moment());

@@ -260,6 +260,27 @@ class SlurmJobsTest {
             assertThat(found()).containsExactly(job("1", null, 0), job("3", null, 1));
         }
 
+        @ParameterizedTest
+        @ValueSource(strings = {"job_1", "job_1/step_0"})
+        void aJobWithoutProcessesIsUnconfirmedWhileTheControllerIsDown(String gone) throws Exception {
+            step(1, "step_0");
+            step(2, "step_0");
+            allocate(1, "gpu:1(IDX:0)", "gpu:2");
+            allocate(2, "gpu:1(IDX:1)", "gpu:2");
+            assertThat(found()).hasSize(2);
+            host.remove(VERSION_1 + gone);
+            controller.isDown = true;
+            now = now.plusSeconds(60);
+            assertThat(found()).containsExactly(job("1", null, 0), job("2", null, 1));
+            assertThat(jobs.unconfirmed()).containsExactly("1");
+
+            controller.isDown = false;
+            now = now.plusSeconds(15);
+
+            assertThat(found()).hasSize(2);
+            assertThat(jobs.unconfirmed()).isEmpty();
+        }
+
         /** With PrivateData=jobs, a user other than root sees only the node's totals. */
         @Test
         void hiddenJobsBlockGpusOnlyIfTheNodeHasSomeInUse() throws Exception {
