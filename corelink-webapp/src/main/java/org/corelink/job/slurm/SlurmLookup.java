@@ -281,12 +281,11 @@ public final class SlurmLookup {
         return Optional.empty();
     }
 
-    /** The rows that a list of jobs gets besides its records. Without {@code queue = slurm}, those are only CoreLink's own jobs. */
-    public List<Unrecorded> unrecorded() {
-        return unrecorded(_ -> false);
-    }
-
-    /** The same with the jobs whose record came too late for that list, for example while Slurm responded. */
+    /**
+     * The rows that a list of jobs gets besides its records. Without {@code queue = slurm}, those are only CoreLink's own jobs.
+     *
+     * @param isLate matches the records that came too late for that list, for example while Slurm responded
+     */
     public List<Unrecorded> unrecorded(Predicate<JobPart> isLate) {
         Stream<SlurmRow> forgotten = Stream.concat(
                         history.rows().keySet().stream(), history.submitted().keySet().stream())
@@ -329,7 +328,7 @@ public final class SlurmLookup {
 
     /** {@link JobTracker#records} with the matching rows. Slurm is asked first, so a job that starts meanwhile isn't missed. */
     public List<JobPart> recordsAndRows(Instant since, Predicate<JobPart> filter) {
-        List<JobPart> parts = unrecorded().stream()
+        List<JobPart> parts = unrecorded(_ -> false).stream()
                 .flatMap(job -> job.status().job().parts().stream())
                 .filter(filter)
                 .toList();

@@ -7,12 +7,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 import org.corelink.node.exec.ChildProcess;
 import org.corelink.node.exec.ProgramRunner;
 import org.corelink.node.gpu.Gpu;
@@ -124,14 +124,12 @@ public final class SlurmJobs implements AllocationSource {
     }
 
     private Set<String> findWithoutProcesses(Map<String, LocalJob> local) throws IOException {
-        Set<String> names = new HashSet<>();
-        for (Map.Entry<String, SlurmJob> job : controller.jobs().entrySet()) {
-            LocalJob running = local.get(job.getKey());
-            if (running == null || processes.hasExited(running)) {
-                names.add(job.getValue().name());
-            }
-        }
-        return Set.copyOf(names);
+        Map<String, LocalJob> running = new HashMap<>(local);
+        removeExited(running);
+        return controller.jobs().entrySet().stream()
+                .filter(job -> !running.containsKey(job.getKey()))
+                .map(job -> job.getValue().name())
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Without slurmd and the controller, only the jobs that still have processes count. */
